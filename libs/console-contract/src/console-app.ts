@@ -97,7 +97,8 @@ export interface News {
     | ('PHONE_ANSWER' | 'PHONE_ORDER_CONFIRMED' | 'PHONE_ORDER_REJECTED' | 'PHONE_ORDER_LAPSED')
     | ('FAIR_CORRECTED' | 'FUNDING_MOVED' | 'TARGET_CORRECTED' | 'RUN_MOVED' | 'QUALITY_EDITED' | 'SALES_RULE_EDITED')
     | ('RECORD_ENTERED' | 'RECORDS_ENTERED' | 'RECORD_CORRECTED' | 'RECORD_UPHELD' | 'RECORD_REMOVED')
-    | ('SPLIT_ENTERED' | 'SPLIT_CORRECTED' | 'SPLIT_REJECTED' | 'REPAYMENT_UNDONE')
+    | ('SPLIT_ENTERED' | 'SPLIT_CORRECTED' | 'SPLIT_REJECTED' | 'SPLIT_OBJECTED')
+    | ('REPAYMENT_ASKED' | 'REPAYMENT_UNDONE')
     | ('ARRIVED' | 'CUT' | 'TOOK' | 'PAYMENT_RECEIVED' | 'INVOICE' | 'CREDIT_NOTE' | 'CREDIT_WRITTEN_OFF');
   /** When goods arrived, a payment was made, or a booking or fair was to begin. */
   readonly at?: string;
@@ -120,6 +121,8 @@ export interface News {
     readonly amount: Readonly<Record<'amount' | 'currency', string>>;
   }[];
   readonly count?: number;
+  /** The members that paid for this one, remind it, or object to its split. */
+  readonly names?: readonly string[];
   /** The lines of an order by phone. */
   readonly goods?: readonly {
     readonly name: string;
@@ -128,7 +131,7 @@ export interface News {
     readonly isBeforeTax?: boolean;
   }[];
   readonly amount?: Readonly<Record<'amount' | 'currency', string>>;
-  /** What an edited text says now, or why a notice of payment was dismissed. */
+  /** What an edited text says now, why a notice of payment was dismissed, or why a member objects. */
   readonly wording?: string | null | undefined;
   /** The number of an invoice. */
   readonly number?: string;

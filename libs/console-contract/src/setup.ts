@@ -13,7 +13,7 @@ export interface Founding {
   readonly currency: string;
   readonly timeZone: string;
   readonly locale: string;
-  readonly rules: { readonly membersMayStart: boolean };
+  readonly rules: { readonly membersMayStart: boolean; readonly splitsAtOnce: boolean };
   readonly coordinator: FirstOfficer;
   readonly treasurer: FirstOfficer;
 }

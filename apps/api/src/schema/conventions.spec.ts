@@ -69,7 +69,15 @@ describe('the conventions of the API', () => {
       'RecordedVersion.splitBy',
       'Session.endsWith',
     ];
-    expect(bare.filter((field) => !within.test(field))).toEqual([...exceptions, ...marks]);
+    // These only mark tasks and choices, and can name things that the viewer can't read.
+    const ofTasks = [
+      'Appointment.dismissalId',
+      'DueDebtor.taskKeys',
+      'Enterprise.dismissedIds',
+      'Enterprise.refusedPayerIds',
+      'ToDo.dismissalId',
+    ];
+    expect(bare.filter((field) => !within.test(field))).toEqual([...exceptions, ...marks, ...ofTasks].toSorted());
   });
 
   it('an input that names something inside a joint action by its id does not also require the joint action’s id', () => {

@@ -14,7 +14,7 @@ const debtorShape = defineDocument('DueDebtor', 'A member with bills that are ov
   enterpriseId: described(enterpriseIdSchema, 'The member that owes them.'),
   amount: described(moneySchema, 'What is open of these bills.'),
   dueAt: described(instantSchema, 'The deadline of the earliest one.'),
-  overdueSince: optional(instantSchema, 'When the earliest overdue bill was due. Null if none is overdue.'),
+  overdueAt: optional(instantSchema, 'When the earliest overdue bill was due. Null if none is overdue.'),
   taskKeys: described(Type.Array(idSchema), 'The ids of the subjects of the `enterPayments` tasks for these bills.'),
 });
 
@@ -41,7 +41,7 @@ export const dueDebtors = defineField('Query', 'dueDebtors', {
     );
     const debtors = [...groupBy(sortBy(bills, ['dueAt']), ({ partyId }) => partyId)].map(([id, owed]) => {
       const first = orThrow(owed[0], 'the first bill of a debtor');
-      const overdueSince = owed.find((bill) => standingAt(bill, dueClock) === 'OVERDUE')?.dueAt;
+      const overdueAt = owed.find((bill) => standingAt(bill, dueClock) === 'OVERDUE')?.dueAt;
       return {
         enterpriseId: id as EnterpriseId,
         amount: money(
@@ -49,10 +49,10 @@ export const dueDebtors = defineField('Query', 'dueDebtors', {
           first.open.currency,
         ),
         dueAt: orThrow(findDeadline(first), 'the deadline of a due bill'),
-        ...(overdueSince && { overdueSince }),
+        ...(overdueAt && { overdueAt }),
         taskKeys: uniq(compact(owed.map(({ actionId }) => actionId))),
       };
     });
-    return sortBy(debtors, [({ overdueSince }) => (overdueSince ? 0 : 1), 'dueAt']);
+    return sortBy(debtors, [({ overdueAt }) => (overdueAt ? 0 : 1), 'dueAt']);
   },
 });

@@ -1,20 +1,11 @@
 // The QR code that fills in a SEPA transfer, by the European Payments Council's guideline EPC069-12.
-import { formatMoney, oneLine, type Money } from '@jointly/kernel';
+import { formatMoney, oneLine, readIban, type Money } from '@jointly/kernel';
 
 /** Outside the European Economic Area, the code needs a BIC, which is not recorded. */
 const eeaCountry = /^(AT|BE|BG|CY|CZ|DE|DK|EE|ES|FI|FR|GR|HR|HU|IE|IS|IT|LI|LT|LU|LV|MT|NL|NO|PL|PT|RO|SE|SI|SK)/;
 const mostCents = 99_999_999_999;
 const longestName = 70;
 const mostBytes = 331;
-
-/** Returns the IBAN without spaces, or null if the number is none or its check digits are wrong. */
-export function readIban(number: string): string | null {
-  const iban = number.toUpperCase().replace(/^IBAN|[\s.:-]/g, '');
-  if (!/^[A-Z]{2}\d\d[A-Z\d]{11,30}$/.test(iban)) return null;
-  // ISO 13616: the first four characters move to the end, A becomes 10, B 11 and so on. Division by 97 must leave 1.
-  const digits = (iban.slice(4) + iban.slice(0, 4)).replace(/[A-Z]/g, (letter) => String(Number.parseInt(letter, 36)));
-  return BigInt(digits) % 97n === 1n ? iban : null;
-}
 
 /** Returns the text of the QR code. Null if the standard does not allow this account or this amount. */
 export function writeEpcCode(account: Record<'number' | 'holder', string>, amount: Money, reference: string) {

@@ -4,7 +4,7 @@ import { Type } from '@sinclair/typebox';
 import { mapAsync, sumBy } from 'es-toolkit';
 import { makeMemberReference } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { described, groupBy, instantSchema, money, moneySchema, nullable, orThrow } from '@jointly/kernel';
+import { described, groupBy, instantSchema, money, moneySchema, nullable, orThrow, readIban } from '@jointly/kernel';
 import {
   accounts,
   associationShape,
@@ -16,7 +16,7 @@ import {
 } from '@jointly/read-models';
 import { defineCacheId } from '../../core/fields/cache-id';
 import { defineField } from '../../core/fields/define-field';
-import { readIban, writeEpcCode } from './epc-code';
+import { writeEpcCode } from './epc-code';
 import type { Item } from './item.queries';
 import { isLaterInstalment } from './later-instalments';
 import { loadRemainders } from './left-to-enter';

@@ -7,7 +7,7 @@ import { described, enumSchema, optional, type EnterpriseId } from '@jointly/ker
 import { defineDocument, directory, enterpriseShape, fundings } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { loadLeaving } from '../../core/queries/states';
-import { keepUndismissed } from './dismissals';
+import { keepUndismissed } from './dismissals.fields';
 import { kinds, readModelsOfKinds } from './kinds';
 
 const appointmentShape = defineDocument('Appointment', 'Something that lies ahead for a member.', {

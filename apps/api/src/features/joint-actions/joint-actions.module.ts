@@ -5,7 +5,7 @@ import { collectFields } from '../../core/fields/define-field';
 import { nodesShownTo } from '../../core/entities/node.fields';
 import { RegisterEntities } from '../../core/entities/register-entities';
 import { comingUp } from './coming-up.fields';
-import { dismissedIds, setReminder } from './dismissals';
+import { dismissedIds, setReminder } from './dismissals.fields';
 import * as jointActionFields from './joint-action.fields';
 import { readModelsOfKinds } from './kinds';
 import * as viewerActionsFields from './viewer-actions.fields';

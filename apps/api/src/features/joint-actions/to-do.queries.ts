@@ -7,7 +7,7 @@ import { fieldName } from '../../core/graphql/types/field-name';
 import { loadLeaving } from '../../core/queries/states';
 import { defineQuery, type WaitsFor } from '../../core/queries/query';
 import { draftCommand } from '../../core/queries/refusal';
-import { keepUndismissed } from './dismissals';
+import { keepUndismissed } from './dismissals.fields';
 import { kinds, readModelsOfKinds } from './kinds';
 import { findFundingTasks, isNoObstacle, type FindTasks, type FoundTask, type TaskSearch, type ToDo } from './tasks';
 import { isWaiting } from './waiting-commands';

@@ -129,7 +129,8 @@ const answersToInvitations: readonly ToDo['command'][] = [
 async function toTopics(openTask: ToDo, viewer: Viewer, models: ReadModels): Promise<Topic[]> {
   const { subjectId, command, enterpriseId, dueAt } = openTask;
   // The news of a split asks for its confirmation, and no reminder follows.
-  if (command === 'confirmRecordedAction') return [];
+  // Checking splits can wait, so it sends no message either.
+  if (command === 'confirmRecordedAction' || command === 'checkSplit') return [];
   const isBillToPay = command === null;
   const [bill] = isBillToPay ? await models.accounts.itemsById([subjectId]) : [];
   if (bill && (await isReminderHeldBack(bill, models))) return [];

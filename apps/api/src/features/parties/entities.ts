@@ -69,7 +69,17 @@ export const partyEntities: readonly Entity[] = [
   {
     shape: personShape,
     idPrefix: 'person',
-    linkedAs: ['person', 'custodian', 'leader', 'reporter', 'guest', 'trainer', 'similarOfficer', 'approver'],
+    linkedAs: [
+      'person',
+      'custodian',
+      'leader',
+      'reporter',
+      'guest',
+      'trainer',
+      'similarOfficer',
+      'approver',
+      'checker',
+    ],
     query: people,
   },
   {

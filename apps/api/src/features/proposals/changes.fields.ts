@@ -46,6 +46,7 @@ import { mayDecide, withRightsFor } from './rights';
 import { showRecordChanges } from './record-changes';
 import { withReplacedTexts } from './split-texts';
 import { findInterestedFirms } from './who-may-decide.fields';
+import { debtsAtClosing } from '../recorded-action/open-debts';
 
 const registry = new EventRegistry(allEvents);
 
@@ -97,6 +98,7 @@ async function listOpenChanges(
     ...(await auditorInterests(event, models)),
     ...(await partyInterests(proposal, present.state, models)),
     ...(await closingFigures(event, models)),
+    ...(await debtsAtClosing(event, models)),
     ...(await proposedOrder(event, models)),
   ];
 }

@@ -6,6 +6,7 @@ import { MalformedCommand, type Outcome } from '@jointly/event-store';
 import {
   buyerResultField,
   CloseAssociation,
+  EraseEntry,
   ConfirmFirstContacts,
   ConfirmJoin,
   ConfirmMandate,
@@ -35,6 +36,7 @@ import { proposalsById } from './proposal.fields';
 import { fieldsAcceptedBy, requiresReason } from './rights';
 import { sendUnlessCounted } from '../recorded-action/repeats/refusing';
 import { withInvitedMembers } from '../bulk-purchase/known-price';
+import { requireSameDebts } from '../recorded-action/open-debts';
 
 const decision = named(
   'Decision',
@@ -136,6 +138,7 @@ async function decideOnOne(
     if (!repeated) await requireNoHistory(context, proposal.subjectId);
   }
   if (type === `Approve${CloseAssociation.type}`) await requireClosable(context, { type }, input);
+  if (type === `Approve${EraseEntry.type}`) await requireSameDebts(context, { type }, input);
   // `sendUnlessCounted` refuses what would count twice, such as an invoice that a record has already.
   // `withInvitedMembers` adds the present members to the approval of a known price.
   const outcome = await sendUnlessCounted(context, { type }, await withInvitedMembers(type, input, context.ask));

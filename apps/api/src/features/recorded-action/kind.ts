@@ -3,6 +3,7 @@ import type { RecordedActionDocument, RecordedActionPhase } from '@jointly/read-
 import type { ActionStage, Kind } from '../joint-actions/kind';
 import { recordList } from './record.fields';
 import { findObjectionsToAnswer, findSharesToConfirm, hasOpenItems, listRecordSteps, recordCommands } from './tasks';
+import { findSplitsToCheck } from './split/checks.fields';
 
 const stages: Readonly<Record<RecordedActionPhase, ActionStage>> = {
   WAITING: 'PREPARING',
@@ -19,5 +20,5 @@ export const recordedActionKind: Kind = {
   supplierOf: async ({ supplierId }: RecordedActionDocument) => supplierId,
   isSettling: hasOpenItems,
   steps: listRecordSteps,
-  tasks: [findObjectionsToAnswer, findSharesToConfirm],
+  tasks: [findObjectionsToAnswer, findSharesToConfirm, findSplitsToCheck],
 };

@@ -1,21 +1,34 @@
 // Shows what members owe each other, to the two members and to those who see all accounts.
 import { Type } from '@sinclair/typebox';
-import { groupBy, mapValues, partition, pick, sumBy } from 'es-toolkit';
-import { enterpriseIdSchema, hasDebtAmounts, idSchema, noDebt } from '@jointly/domain';
+import { groupBy, mapAsync, mapValues, partition, pick, sortBy, sumBy } from 'es-toolkit';
+import { enterpriseIdSchema, findNextReminder, hasDebtAmounts, idSchema, noDebt } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { described, instantSchema, money, moneySchema, nullable, optional, orThrow } from '@jointly/kernel';
+import {
+  described,
+  ifSet,
+  instantSchema,
+  money,
+  moneySchema,
+  nullable,
+  oneLine,
+  optional,
+  orThrow,
+} from '@jointly/kernel';
 import {
   defineDocument,
   directory,
   enterpriseShape,
   recordedActions,
   recordedActionShape,
+  withOpenedTexts,
   type MemberDebtDocument,
 } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { MemberArgs } from '../../core/fields/general.args';
 import { filterAsync } from '../../core/queries/filter-async';
 import { loadEnterprise } from '../../core/queries/states';
+import { writeEpcCode } from '../accounts/epc-code';
+import { loadPartners } from './split/partners.fields';
 
 const undoneShape = defineDocument(
   'UndoneRepayment',
@@ -37,6 +50,7 @@ const debtShape = defineDocument('MemberDebt', 'What a member owes another for o
     'What is added once the debtor confirms. The creditor sees only the sum, unless it typed the shares.',
   ),
   repaid: described(moneySchema, 'What the creditor has marked as received.'),
+  givenUp: described(moneySchema, 'What the creditor no longer expects. It is not in `open`.'),
   offset: described(moneySchema, 'What is settled by the creditor’s own debts to the debtor in other records.'),
   open: described(moneySchema, 'What is left to pay. It includes repayments that are owed back after a correction.'),
   undone: optional(undoneShape, 'An earlier mark that was higher than `repaid`. Null if there is none.'),
@@ -44,6 +58,7 @@ const debtShape = defineDocument('MemberDebt', 'What a member owes another for o
 
 const openDebtsShown = 100;
 const settledDebtsShown = 5;
+const longestReference = 60;
 
 const balanceShape = defineDocument('MemberBalance', 'What two members owe each other in all records.', {
   enterpriseId: described(enterpriseIdSchema, 'The other member.'),
@@ -52,13 +67,19 @@ const balanceShape = defineDocument('MemberBalance', 'What two members owe each 
     Type.Array(debtShape),
     `The latest ${openDebtsShown} open debts, and then the latest ${settledDebtsShown} settled ones. \`net\` counts all.`,
   ),
+  payTo: optional(Type.String(), 'If `net` is negative: where the other member wants it, by its latest open split.'),
+  epcCode: optional(
+    Type.String(),
+    'The text of an EPC QR code for that payment. It needs euros and an IBAN in the EEA.',
+  ),
+  nextReminderAt: optional(instantSchema, 'From when `remindDebtor` works again. Null if it does now.'),
 });
 
 type Debt = MemberDebtDocument & { readonly offset: number };
 
 const withMoney = (debt: Debt) => ({
   ...debt,
-  ...mapValues(pick(debt, ['share', 'unconfirmed', 'repaid', 'offset', 'open']), (minor) =>
+  ...mapValues(pick(debt, ['share', 'unconfirmed', 'repaid', 'givenUp', 'offset', 'open']), (minor) =>
     money(minor, debt.currency),
   ),
 });
@@ -115,18 +136,36 @@ function toBalance(enterpriseId: string, debts: readonly Debt[]) {
   };
 }
 
+/** The account is that of the latest open split which the creditor entered itself. */
+async function describeHowToPay({ enterpriseId, net, debts }: ReturnType<typeof toBalance>, models: ReadModels) {
+  const ids = debts.flatMap(({ recordedActionId, open }) => (open.minor > 0 ? recordedActionId : []));
+  const records = sortBy(await models.recordedActions.recordsById(ids), ['enteredAt']);
+  const split = records.findLast(({ splitBy, payTo }) => splitBy === enterpriseId && payTo);
+  const payTo = models.name(split?.payTo ?? null);
+  if (!split || !payTo) return {};
+  const [creditor] = await models.directory.enterprisesById([enterpriseId]);
+  const account = { number: payTo, holder: models.name(creditor?.name ?? null) ?? '' };
+  const reference = oneLine(withOpenedTexts(split, models).title).slice(0, longestReference);
+  return { payTo, ...ifSet({ epcCode: writeEpcCode(account, money(-net.minor, net.currency), reference) }) };
+}
+
 const forOwnPeople = 'Null unless the viewer acts for it or keeps the books.';
 
 export const memberBalances = defineField(enterpriseShape, 'memberBalances', {
   description: `One net sum for each member that it paid for, or that paid for it, the latest first. ${forOwnPeople}`,
   type: [balanceShape],
   nullable: true,
-  waitsFor: [recordedActions],
+  waitsFor: [recordedActions, directory],
   async answer(viewer, { id }, models) {
     if (!(await viewer.sees(id))) return null;
     const debts = await withoutErasedCreditors(keepConfirmed(await models.recordedActions.debtsOfMember(id)), models);
     const byOther = groupBy(debts, ({ debtorId, creditorId }): string => (debtorId === id ? creditorId : debtorId));
-    return Object.entries(byOther).map(([other, debtsWithOther]) => toBalance(other, debtsWithOther));
+    const partners = await loadPartners(id, models);
+    return mapAsync(Object.entries(byOther), async ([other, debtsWithOther]) => {
+      const balance = toBalance(other, debtsWithOther);
+      if (balance.net.minor < 0) return { ...balance, ...(await describeHowToPay(balance, models)) };
+      return { ...balance, nextReminderAt: findNextReminder(partners, other, models.clock.now()) };
+    });
   },
 });
 

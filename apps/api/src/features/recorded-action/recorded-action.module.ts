@@ -21,6 +21,8 @@ import { recordThirdPerson } from './third-person.fields';
 import { waitingResults } from './waiting-results.fields';
 import { splitShares } from './split/shares.fields';
 import { splitMutation } from './split/split.mutations';
+import { checkOfSplit, splitsToCheck } from './split/checks.fields';
+import { refusedPayerIds, refuseSplits, remindDebtor } from './split/partners.fields';
 
 /** Two officers record a joint action that has happened. */
 @Module({
@@ -28,6 +30,11 @@ import { splitMutation } from './split/split.mutations';
     recordMutation,
     splitMutation,
     splitShares,
+    splitsToCheck,
+    checkOfSplit,
+    refusedPayerIds,
+    refuseSplits,
+    remindDebtor,
     importPastActions,
     pastActionList,
     recordThirdPerson,

@@ -5,7 +5,13 @@ import { startOfNews, type FindNews } from '../../joint-actions/news';
 import { newsOfPurchaseQuality, newsOfSaleQuality, newsOfSalesRules, newsOfFairs } from './edited-terms';
 import { newsOfMarks } from './marks';
 import { newsOfPlaces } from './places';
-import { newsOfRecords, newsOfRejectedSplits, newsOfUndoneRepayments } from './records';
+import {
+  newsOfObjections,
+  newsOfRecords,
+  newsOfRejectedSplits,
+  newsOfReminders,
+  newsOfUndoneRepayments,
+} from './records';
 import { newsOfRoundPrices } from './round-prices';
 import { newsOfPhoneOrders } from './phone-orders';
 import { newsOfDismissedNotices, newsOfInvoices, newsOfPayments } from './money';
@@ -94,6 +100,8 @@ const newsFinders: readonly (readonly [FindNews, Subjects?])[] = [
   [newsOfRecords, 'records'],
   [newsOfRejectedSplits, 'records'],
   [newsOfUndoneRepayments, 'records'],
+  [newsOfObjections, 'records'],
+  [newsOfReminders, 'records'],
 ];
 
 /** Leaves out the finders that have nothing to search. It is asked once for a group of people. */

@@ -2,11 +2,14 @@
 // imported list costs one message.
 // A "split" is a record that a member (`splitBy`) entered for an expense that it paid and shares with others.
 // `version` tells a piece of news apart from earlier news of the same kind about the same record.
-import { flatMapAsync, groupBy, partition } from 'es-toolkit';
-import { addMoney, daysBefore, formatMoney, localDay } from '@jointly/kernel';
+import { flatMapAsync, groupBy, partition, sumBy } from 'es-toolkit';
+import { isPlainText } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { addMoney, daysBefore, formatMoney, localDay, money, orThrow } from '@jointly/kernel';
 import { withOpenedTexts, type PartChange } from '@jointly/read-models';
 import { requireAssociation } from '../../../core/queries/states';
 import { isRecent, startOfNews, type FindNews, type FoundNews } from '../../joint-actions/news';
+import { loadPartners } from '../../recorded-action/split/partners.fields';
 
 /** The most parts that one piece of news lists. The member's page has all. */
 const mostListed = 30;
@@ -32,8 +35,13 @@ function nameChange({ change, isAskedToConfirm }: PartChange): FoundNews['became
   return isAskedToConfirm && (change === 'ENTERED' || change === 'CORRECTED') ? `SPLIT_${change}` : `RECORD_${change}`;
 }
 
-function toNews(changes: readonly PartChange[], latest: PartChange): FoundNews {
-  const { recordId: subjectId, title, happenedAt, splitBy, part } = latest;
+async function nameMembers(ids: readonly string[] = [], models: ReadModels): Promise<string[]> {
+  const members = await models.directory.enterprisesById(ids);
+  return members.flatMap(({ name }) => models.name(name) ?? []);
+}
+
+async function toNews(changes: readonly PartChange[], latest: PartChange, models: ReadModels): Promise<FoundNews> {
+  const { recordId: subjectId, title, happenedAt, splitBy, part, isAskedToConfirm, payingMemberIds } = latest;
   return {
     subjectId,
     title,
@@ -41,6 +49,7 @@ function toNews(changes: readonly PartChange[], latest: PartChange): FoundNews {
     version: latest.at,
     at: happenedAt,
     count: changes.length,
+    ...(isAskedToConfirm && { names: await nameMembers(payingMemberIds, models) }),
     recordedParts: changes.slice(-mostListed).map(describePart),
     ...(part.objectionEndsAt && !splitBy && { dueAt: part.objectionEndsAt }),
   };
@@ -58,9 +67,9 @@ export const newsOfRecords: FindNews = async (member, models) => {
     ({ change, isAskedToConfirm }) => change === 'ENTERED' && !isAskedToConfirm,
   );
   const entriesByDay = Object.values(groupBy(entries, ({ at }) => localDay(at, timeZone)));
-  return [...entriesByDay, ...laterChanges.map((change) => [change])].flatMap((group) => {
+  return flatMapAsync([...entriesByDay, ...laterChanges.map((change) => [change])], async (group) => {
     const latest = group.at(-1);
-    return latest && isRecent(latest.at, models) ? toNews(group, latest) : [];
+    return latest && isRecent(latest.at, models) ? [await toNews(group, latest, models)] : [];
   });
 };
 
@@ -86,3 +95,59 @@ export const newsOfUndoneRepayments: FindNews = async (member, models) =>
       version: localDay(reopenedAt, 'UTC'),
     }));
   });
+
+/** The payer hears of each member's objection once a day at most. A reason with a link is left out. */
+export const newsOfObjections: FindNews = async (member, models) =>
+  flatMapAsync(await models.recordedActions.splitsBy(member), (record) =>
+    flatMapAsync(
+      record.phase === 'RECORDED' && record.isAsTyped ? record.parts : [],
+      async (part): Promise<FoundNews[]> => {
+        const { objectedToPayerAt: at } = part;
+        if (part.answer !== 'OBJECTED' || !at || !isRecent(at, models)) return [];
+        const reason = models.name(part.objection ?? null);
+        const about = { subjectId: record.id, title: withOpenedTexts(record, models).title };
+        const said = {
+          names: await nameMembers([part.enterpriseId], models),
+          wording: isPlainText(reason ?? '') ? reason : null,
+        };
+        return [
+          { ...about, ...said, became: 'SPLIT_OBJECTED', version: `${part.enterpriseId} ${localDay(at, 'UTC')}` },
+        ];
+      },
+    ),
+  );
+
+/** A reminder is sent only while the debt is open. */
+export const newsOfReminders: FindNews = async (member, models) => {
+  const debts = (await models.recordedActions.debtsOfMember(member)).filter(
+    ({ debtorId, open }) => debtorId === member && open > 0,
+  );
+  return flatMapAsync(
+    Object.entries(groupBy(debts, ({ creditorId }) => creditorId)),
+    async ([creditorId, owed]): Promise<FoundNews[]> => {
+      const version = (await loadPartners(creditorId, models)).remindedAt[member];
+      if (!version || !isRecent(version, models)) return [];
+      // The oldest debt stays the same if newer ones are added, so the reminder does not become other news.
+      const { recordedActionId: subjectId, currency } = orThrow(owed.at(-1), 'a debt');
+      const amount = {
+        amount: formatMoney(
+          money(
+            sumBy(owed, ({ open }) => open),
+            currency,
+          ),
+        ),
+        currency,
+      };
+      return [
+        {
+          subjectId,
+          title: '',
+          became: 'REPAYMENT_ASKED',
+          version,
+          amount,
+          names: await nameMembers([creditorId], models),
+        },
+      ];
+    },
+  );
+};

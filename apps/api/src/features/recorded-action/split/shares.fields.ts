@@ -20,7 +20,7 @@ import { shareShape } from '../shares.fields';
 const figuresSchema = named(
   'SplitFigures',
   'The fields of `splitExpense` from which the members’ shares follow.',
-  Type.Object(pick(splitFields, ['enterpriseId', 'happenedAt', 'paid', 'tax', 'shopPrice', 'rows'])),
+  Type.Object(pick(splitFields, ['enterpriseId', 'happenedAt', 'paid', 'tax', 'shopPrice', 'refund', 'rows'])),
 );
 
 class SplitFiguresArgs {

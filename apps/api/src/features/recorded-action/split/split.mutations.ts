@@ -4,6 +4,7 @@ import { Type } from '@sinclair/typebox';
 import { isEqual, omit, pick } from 'es-toolkit';
 import {
   findFreeSplitNumber,
+  isUnanswered,
   mostWaitingSplits,
   recordedActionStream,
   SplitExpense,
@@ -11,8 +12,9 @@ import {
 } from '@jointly/domain';
 import type { Outcome } from '@jointly/event-store';
 import type { ReadModels } from '@jointly/installation';
-import { commandId, instantSchema, optional } from '@jointly/kernel';
-import { directory, recordedActions, type RecordedActionDocument } from '@jointly/read-models';
+import { commandId, daysBefore, instantSchema, optional, type Instant } from '@jointly/kernel';
+import { directory, numberVersion, recordedActions } from '@jointly/read-models';
+import type { RecordedActionDocument, SplitEntryDocument } from '@jointly/read-models';
 import { CommandRefused, unknownId, type MutationContext } from '../../../core/commands/handler';
 import { idOfStream, mutation } from '../../../core/commands/mutation';
 import { defineQuery } from '../../../core/queries/query';
@@ -23,16 +25,35 @@ import { daysAround, loadTimeZone } from '../repeats/days';
 type SentSplit = Omit<SplitInput, 'clusterId' | 'happenedAt'> &
   Partial<Pick<SplitInput, 'happenedAt'>> & { readonly allowsDuplicate?: boolean };
 
+type Text = 'title' | 'partyName' | 'payTo';
+type Texts = Partial<Pick<SplitEntryDocument, Text | 'evidence'>>;
+
+const hasSameTexts = (split: SplitInput, stored: Texts, models: ReadModels, fields: readonly Text[]): boolean =>
+  fields.every((field) => models.name(stored[field] ?? null) === (split[field] ?? null));
+
+const keepsTexts = (split: SplitInput, stored: Texts, models: ReadModels): boolean =>
+  hasSameTexts(split, stored, models, ['title', 'partyName', 'payTo']) &&
+  stored.evidence?.sha256 === split.evidence?.sha256;
+
+/** If a correction changes only figures, the confirmations of those who owe no more than before stay. */
+const withKeptTexts = (split: SplitInput, corrected: RecordedActionDocument | undefined, models: ReadModels) =>
+  corrected?.phase === 'RECORDED' &&
+  keepsTexts(split, { ...pick(corrected, ['payTo', 'evidence']), ...corrected.sealedTexts }, models)
+    ? { ...split, keepsTextsOf: numberVersion(corrected) }
+    : split;
+
+const countSentSince = (ownSplits: readonly RecordedActionDocument[], since: Instant): number =>
+  ownSplits
+    .flatMap((record) => [...record.earlierVersions, record])
+    .filter(({ checksNeeded, enteredAt }) => checksNeeded && enteredAt > since).length;
+
 /** A split with the same title, shop, day and amount is the same expense. It is a repeat if all else is equal too. */
 function compare(split: SplitInput, { splitEntry: entry, phase }: RecordedActionDocument, models: ReadModels) {
   if (!entry || phase === 'REJECTED' || phase === 'WITHDRAWN') return 'OTHER';
-  const hasSame = (...fields: ('happenedAt' | 'paid' | 'rows' | 'tax' | 'shopPrice')[]) =>
+  const hasSame = (...fields: ('happenedAt' | 'paid' | 'rows' | 'tax' | 'shopPrice' | 'refund')[]) =>
     isEqual(pick(entry, fields), pick(split, fields));
-  const hasSameText = (field: 'title' | 'partyName' | 'payTo') =>
-    models.name(entry[field] ?? null) === (split[field] ?? null);
-  if (!hasSame('happenedAt', 'paid') || !hasSameText('title') || !hasSameText('partyName')) return 'OTHER';
-  const hasSameReceipt = entry.evidence?.sha256 === split.evidence?.sha256;
-  return hasSame('rows', 'tax', 'shopPrice') && hasSameText('payTo') && hasSameReceipt ? 'REPEAT' : 'SAME_EXPENSE';
+  if (!hasSame('happenedAt', 'paid') || !hasSameTexts(split, entry, models, ['title', 'partyName'])) return 'OTHER';
+  return hasSame('rows', 'tax', 'shopPrice', 'refund') && keepsTexts(split, entry, models) ? 'REPEAT' : 'SAME_EXPENSE';
 }
 
 /**
@@ -52,7 +73,9 @@ function withNumber(
     const isRepeat = allowsDuplicate === undefined && compare(split, twin, models) === 'REPEAT';
     return { ...split, splitNumber: twin.split.number, ...(isRepeat && { isRepeat }) };
   }
-  const waitingById = new Map(ownSplits.map(({ id, phase }) => [id, phase === 'WAITING']));
+  const waits = (record: RecordedActionDocument) =>
+    record.phase === 'WAITING' || (record.phase === 'RECORDED' && isUnanswered(record, models.clock.now()));
+  const waitingById = new Map(ownSplits.map((record) => [record.id, waits(record)]));
   return { ...split, splitNumber: findFreeSplitNumber(split.enterpriseId, (id) => waitingById.get(id)) };
 }
 
@@ -81,11 +104,14 @@ const completedSplit = defineQuery({
       ...omit(sent, ['allowsDuplicate']),
       happenedAt,
       clusterId: corrected?.clusterId ?? payer.clusterId,
+      sentToday: countSentSince(ownSplits, daysBefore(models.clock.now(), 1)),
     };
     if (repeated) return { ...omit(split, ['corrects']), splitNumber: repeated.number };
     // A rejected split is sent again as a new one, since it counts among those that wait.
     const isNew = !sent.corrects || corrected?.phase === 'REJECTED';
-    return isNew ? withNumber(omit(split, ['corrects']), ownSplits, models, sent) : split;
+    return isNew
+      ? withNumber(omit(split, ['corrects']), ownSplits, models, sent)
+      : withKeptTexts(split, corrected, models);
   },
 });
 

@@ -1,5 +1,6 @@
 // What members see of a split, which is an expense that one member paid and shares with others. Its author sees what it
-// typed. The others see their own row, the payer and where to pay (`payTo`). Officers can correct a split, so only a
+// typed. The others see their own row, the payer and where to pay (`payTo`), the total if all shares are equal,
+// and the receipt if the author shows it. Officers can correct a split, so only a
 // version with `isAsTyped` is the author's own.
 import { omit, pick } from 'es-toolkit';
 import type { EnterpriseId } from '@jointly/kernel';
@@ -19,7 +20,20 @@ const withOwnReceipt = <Cited extends Pick<Version, 'evidence'>>(cited: Cited): 
 
 const pickTypedFigures = (version: Version, own: Own) => ({
   ...withOwnReceipt(pick(version, ['amount', 'tax', 'total', 'saved', 'rows', 'paidBy', 'evidence'])),
-  parts: version.parts.map((part) => (own.includes(part.enterpriseId) ? part : omit(part, ['objection']))),
+  parts: version.parts.map((part) =>
+    own.includes(part.enterpriseId) || part.objectedToPayerAt ? part : omit(part, ['objection']),
+  ),
+});
+
+/** Equal shares differ by the odd cents of price and tax at most. The total then says nothing about any other member. */
+function hasEqualShares({ parts }: Version): boolean {
+  const shares = parts.map(({ amount, tax }) => amount.minor + tax.minor);
+  return Math.max(...shares) - Math.min(...shares) <= 2;
+}
+
+const pickSharedFigures = (version: Version) => ({
+  ...(hasEqualShares(version) && pick(version, ['total'])),
+  ...(version.showsReceipt && withOwnReceipt(pick(version, ['evidence']))),
 });
 
 /**
@@ -32,7 +46,8 @@ export function showSplit(record: Document, visible: Document, own: Own): Docume
   const isOwnSplit = record.split && own.includes(record.split.by);
   const show = <Shown extends Version>(version: Version, shown: Shown): Shown => {
     if (isOwnSplit) return version.isAsTyped ? { ...shown, ...pickTypedFigures(version, own) } : shown;
-    return isNamedIn(version, own) ? shown : (omit(shown, ['payTo']) as Shown);
+    if (!isNamedIn(version, own)) return omit(shown, ['payTo']) as Shown;
+    return version.isAsTyped ? { ...shown, ...pickSharedFigures(version) } : shown;
   };
   const earlierVersions = visible.earlierVersions.map((shown, index) =>
     show(record.earlierVersions[index] ?? shown, shown),
