@@ -411,6 +411,7 @@ const ActivityStatus = ['DONE', 'DROPPED', 'OPEN'];
 const RepaymentMarkInput: Fields = [
   { name: 'debtorId', type: 'ID', isRequired: true },
   { name: 'earlierTotal', type: 'MoneyInput', fields: MoneyInput },
+  { name: 'givenUp', type: 'MoneyInput', fields: MoneyInput },
   { name: 'total', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
 ];
 const JoinMatchInput: Fields = [
@@ -684,6 +685,7 @@ const LotPartPaymentInput: Fields = [
 const SplitRowInput: Fields = [
   { name: 'amount', type: 'MoneyInput', fields: MoneyInput },
   { name: 'enterpriseId', type: 'ID', isRequired: true },
+  { name: 'extra', type: 'MoneyInput', fields: MoneyInput },
   { name: 'quantity', type: 'Decimal' },
 ];
 const SuggestionKind = ['FAIR', 'MACHINE', 'PURCHASE', 'SALE'];
@@ -992,11 +994,17 @@ export const forms = {
     { name: 'salesTax', type: 'Decimal', isShare: true },
     { name: 'sealedBidsAbove', type: 'MoneyInput', fields: MoneyInput },
     { name: 'smallDifferenceLimit', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'splitsAtOnce', type: 'Boolean' },
   ] as Fields,
   changeTerms: [
     { name: 'purchaseId', type: 'ID', isRequired: true },
     { name: 'terms', type: 'TermsInput', isRequired: true, fields: TermsInput },
     { name: 'termsVersion', type: 'Int', isRequired: true },
+  ] as Fields,
+  checkSplit: [
+    { name: 'mayCount', type: 'Boolean', isRequired: true },
+    { name: 'recordId', type: 'ID', isRequired: true },
+    { name: 'version', type: 'Int', isRequired: true },
   ] as Fields,
   chooseMessages: [
     { name: 'hour', type: 'Int' },
@@ -1425,6 +1433,7 @@ export const forms = {
   eraseEntry: [
     { name: 'id', type: 'ID', isRequired: true },
     { name: 'reason', type: 'ErasureReason', isRequired: true, codes: ErasureReason },
+    { name: 'waivesDebts', type: 'Boolean' },
   ] as Fields,
   excuseBooking: [
     { name: 'bookingId', type: 'ID', isRequired: true },
@@ -1668,6 +1677,7 @@ export const forms = {
   objectToRecordedAction: [
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'isForPayer', type: 'Boolean' },
     { name: 'reason', type: 'String', isRequired: true },
     { name: 'recordId', type: 'ID', isRequired: true },
   ] as Fields,
@@ -2214,6 +2224,11 @@ export const forms = {
     { name: 'title', type: 'String', isRequired: true },
     { name: 'twinId', type: 'ID', isRequired: true },
   ] as Fields,
+  refuseSplits: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'isRefused', type: 'Boolean', isRequired: true },
+    { name: 'payerId', type: 'ID', isRequired: true },
+  ] as Fields,
   registerAsset: [
     { name: 'acquisition', type: 'SetUpAcquisitionInput', fields: SetUpAcquisitionInput },
     { name: 'book', type: 'ID' },
@@ -2268,6 +2283,10 @@ export const forms = {
     { name: 'bookingId', type: 'ID', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'reason', type: 'String' },
+  ] as Fields,
+  remindDebtor: [
+    { name: 'debtorId', type: 'ID', isRequired: true },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
   ] as Fields,
   remindSuppliers: [
     { name: 'purchaseId', type: 'ID', isRequired: true },
@@ -2597,8 +2616,10 @@ export const forms = {
     { name: 'paid', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
     { name: 'partyName', type: 'String' },
     { name: 'payTo', type: 'String' },
+    { name: 'refund', type: 'MoneyInput', fields: MoneyInput },
     { name: 'rows', type: 'SplitRowInput', isRequired: true, isList: true, fields: SplitRowInput },
     { name: 'shopPrice', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'showsReceipt', type: 'Boolean' },
     { name: 'tax', type: 'MoneyInput', fields: MoneyInput },
     { name: 'title', type: 'String', isRequired: true },
   ] as Fields,
@@ -2764,6 +2785,11 @@ export const forms = {
     { name: 'assetId', type: 'ID', isRequired: true },
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'shares', type: 'Int', isRequired: true },
+  ] as Fields,
+  withdrawSplit: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+    { name: 'recordId', type: 'ID', isRequired: true },
   ] as Fields,
   withdrawUse: [
     { name: 'bookingId', type: 'ID', isRequired: true },

@@ -20,6 +20,7 @@ export const frame = graphql(`
         purchaseFee
         disclosure
         membersMayStart
+        splitsAtOnce
       }
       paymentAccount {
         provider

@@ -8,6 +8,8 @@ import type { FormDeclaration } from './define-form';
 export const rewordByField =
   (errors: Readonly<Record<string, Parameters<typeof unclear>[0]>>): NonNullable<FormDeclaration['reword']> =>
   (refusal) => {
-    const error = refusal.code === 'INVALID_INPUT' && errors[refusal.path ?? ''];
+    const error =
+      refusal.code === 'INVALID_INPUT' &&
+      (errors[refusal.path ?? ''] ?? errors[refusal.path?.replace(/\.\d+\./, '.') ?? '']);
     return error ? { ...refusal, ...unclear(error, {}) } : refusal;
   };

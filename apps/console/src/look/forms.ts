@@ -88,7 +88,8 @@ textarea { inline-size: 100%; padding-block: .5rem }
   .shares:has(.own:not(:placeholder-shown)) .choice:has([name=hasOwnAmounts]) { display: none }
   .shares:not(:has([name=hasDays]:checked)) .field:has([type=date]) { display: none }
 }
-.share.short { display: grid; grid-template-columns: 1fr 3.75rem 6rem }
+.share.short { display: grid; grid-template-columns: 4rem 1fr 1fr }
+.share.short > :first-child { grid-column: 1 / -1 }
 @supports selector(:has(a)) { .share.short:has(.error) > * { grid-column: 1 / -1 } }
 .sharer { display: flex; align-items: center; gap: .5rem; border-block-end: 1px solid var(--line) }
 .sharer > label { flex: 1; word-break: break-word }

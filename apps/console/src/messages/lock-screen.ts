@@ -31,6 +31,7 @@ const privateNews: readonly News['became'][] = [
   'MARK_REVOKED',
   'MARK_SUSPENDED',
   'NOTICE_DISMISSED',
+  'REPAYMENT_ASKED',
   'REPAYMENT_UNDONE',
 ];
 

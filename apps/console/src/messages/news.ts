@@ -106,6 +106,7 @@ function writeNews({ t, format, linkAs }: MemberVisit, news: News) {
     title,
     number,
     count,
+    names: news.names?.length ? format.list(news.names) : 'none',
     day: at ? format.day(at) : '',
     lastDay: dueAt ? format.lastDay(dueAt) : '',
   };
@@ -213,6 +214,8 @@ function writeParticulars(visit: MemberVisit, news: News, withAmounts: boolean):
     case 'SPLIT_ENTERED':
     case 'SPLIT_CORRECTED':
       return describeRecordedParts(visit, news, withAmounts);
+    case 'SPLIT_OBJECTED':
+      return { sentences: [news.wording && withFullStop(t('message.objection', { reason: news.wording }))] };
     case 'PLACE_CHANGED':
       return { sentences: [place && withFullStop(t('message.collectAt', { place }))] };
     case 'PLACE_REMOVED':

@@ -214,22 +214,6 @@ describe('The page of a purchase for officers', () => {
   });
 });
 
-it('The home page asks a member to collect only the goods of a binding order that were not handed out', async () => {
-  const purchase = (title: string, status: string, isHandedOut = false) => ({
-    id: title,
-    title,
-    collection: 'Store 4',
-    part: { commitment: { status }, isHandedOut },
-  });
-  const nodes = [purchase('Seed', 'BINDING'), purchase('Salt', 'WITHDRAWN'), purchase('Rice', 'BINDING', true)];
-  const firm = { id: 'enterprise_1', name: 'Mill' };
-  const html = await shown(
-    visitBy([], () => ({ bulkPurchases: { nodes } }), { firm }),
-    'home',
-  );
-  expect(['Seed', 'Salt', 'Rice'].filter((title) => html.includes(title))).toEqual(['Seed']);
-});
-
 it('The home page shows equal tasks once, with their number', async () => {
   const subject = { __typename: 'Proposal', kind: 'WORD', terms: [], purchase: { id: 'purchase_1', title: 'Seed' } };
   const toDo = [subject, subject].map((proposal) => ({

@@ -61,7 +61,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm, forms: Suggeste
   const { taskCards, payments, toDos, waiting, comingUp, owes, otherCount } = await loadWhatIsAhead(visit, firm, forms);
   const isBusy = otherCount + Number(owes) * 2 >= linesOfBusyHome;
   const showPayment = (payment: ToPay) => (
-    <PayTo of={payment} isFolded={otherCount > 0}>
+    <PayTo of={payment} isFolded={toDos.length > 0 || taskCards.hasAnyTask}>
       <a href={visit.linkAs(firm.id, 'money')}>{t('benefits.seeBills')}</a>
       <small>{nameBills(visit, payment, waiting)}</small>
     </PayTo>

@@ -1,4 +1,4 @@
-import { Input, MenuForm, Notice } from '../../components';
+import { Checkbox, Input, MenuForm, Notice } from '../../components';
 import type { Named } from '../../parts/pickers/parties';
 import { useVisit } from '../../visit';
 
@@ -21,6 +21,9 @@ export function Erase({ of: entries, then }: { readonly of: readonly Named[]; re
       <Notice tone="bad">{t('people.erase.warning')}</Notice>
       <Input name="id" label={t('common.name')} options={unerasedEntries} blank="–" required />
       <Input name="reason" label={t('common.reason')} options={t.labels('people.erase.reasons', erasureReasons)} />
+      {unerasedEntries.some(({ id }) => id.startsWith('enterprise_')) && (
+        <Checkbox name="waivesDebts">{t('people.erase.waivesDebts')}</Checkbox>
+      )}
     </MenuForm>
   );
 }

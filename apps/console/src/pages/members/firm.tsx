@@ -20,6 +20,7 @@ import { Phone } from '../../parts/members/phone';
 import { withHeader } from '../../parts/page-content';
 import { OwedParts } from '../../parts/money/owed';
 import { loadUsualPeriod } from '../../parts/results/usual-period';
+import { Erase } from './erase';
 
 interface EnterpriseProps {
   readonly enterprise: Enterprise;
@@ -76,6 +77,8 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
           ))}
           {(sellsHarvests(sales) || enterprise.plots.length > 0) && <Plots enterprise={enterprise} />}
           {mayEdit && <EditFirm enterprise={enterprise} officers={association?.roles ?? []} clusters={clusters} />}
+          {/* A treasurer can only ask for an erasure that waives debts, in which the coordinator may have a stake. */}
+          {!mayEdit && keepsBooks(visit) && enterprise.membership !== 'MEMBER' && <Erase of={[enterprise]} />}
         </Stack>
       </Columns>
     </>,

@@ -73,7 +73,7 @@ export function listRecordFigures(visit: Visit, version: Version): SummaryFigure
     [t('navigation.to.money'), nameSettlement(visit, version)],
     version.hasAgentHelped === true && [t('recorded.page.helpedBy'), t('recorded.page.agent')],
     [t('recorded.page.enteredBy'), joinWithCommas(format.name(version.enteredBy), format.day(version.enteredAt))],
-    approvedAt && [t('common.approvedBy'), joinWithCommas(approvers, format.day(approvedAt))],
+    approvedAt && approvers !== '' && [t('common.approvedBy'), joinWithCommas(approvers, format.day(approvedAt))],
   ]);
 }
 

@@ -1,21 +1,15 @@
 // Shows what members owe those who paid for a recorded action. They repay directly, and the payer "marks" what it has
 // received. A debt is `unconfirmed` until its debtor agrees. It is `offset` as far as the payer owes the debtor for
 // other actions. The rest is `open`.
-import { compact, flattenObject, groupBy, partition, uniqBy } from 'es-toolkit';
+import { compact, groupBy, partition, uniqBy } from 'es-toolkit';
 import type { ComponentChildren } from 'preact';
-import { Card, Hidden, Input, MenuForm, Table } from '../../components';
-import {
-  explainDebt,
-  isOpen,
-  isUnconfirmed,
-  sayWhatConfirmingAdds,
-  sayWhereToPay,
-  type Debt,
-} from '../../parts/member-debts/debt';
-import { RepaidTicks, typeMoney } from '../../parts/member-debts/ticks';
+import { Card, Table, type WithChildren } from '../../components';
+import { explainDebt, isOpen, isUnconfirmed, sayWhatConfirmingAdds, type Debt } from '../../parts/member-debts/debt';
+import { RepaidTicks } from '../../parts/member-debts/ticks';
 import { add, isAboveZero, sum } from '../../parts/money/amounts';
 import { joinWithDots } from '../../texts/join';
 import { isCoordinator, useMemberVisit, type Firm, type Visit } from '../../visit';
+import { MarkForms, withUnconfirmed } from './marks';
 
 interface Props {
   readonly debts: readonly Debt[];
@@ -23,7 +17,8 @@ interface Props {
   readonly firm: Firm | undefined;
 }
 
-export function MemberDebts({ debts, firm }: Props) {
+/** The children stand below the ticks. */
+export function MemberDebts({ debts, firm, children }: Props & Partial<WithChildren>) {
   const visit = useMemberVisit();
   const { t } = visit;
   if (debts.length === 0) return null;
@@ -47,6 +42,7 @@ export function MemberDebts({ debts, firm }: Props) {
         ))}
         {lockedMarks.length > 0 && <small>{t('memberDebts.whoUndoes')}</small>}
         {ownFirm && <RepaidTicks firm={ownFirm} debts={toTick} />}
+        {children}
       </Card>
       <Repayments
         debts={claims.filter(({ debtor }) => debtor)}
@@ -56,13 +52,6 @@ export function MemberDebts({ debts, firm }: Props) {
     </>
   );
 }
-
-/**
- * Adds the unconfirmed part to what can be marked: 30 open and 10 unconfirmed give 40. An offset debt stays as it is,
- * since a mark would settle the offset part first, and so reopen the payer's own debt.
- */
-const withUnconfirmed = (debt: Debt): Debt =>
-  isAboveZero(debt.offset) ? debt : { ...debt, open: add(debt.open, debt.unconfirmed) };
 
 /**
  * Whether the firm has to return a repayment, as when it got 30 and the share was corrected to 20. It can't undo that
@@ -81,7 +70,6 @@ function describeOwnDebt(visit: Visit, debt: Debt): string[] {
     isOpen(debt) && t('memberDebts.youOwe', { name, amount: format.money(debt.open) }),
     isUnconfirmed(debt) && sayWhatConfirmingAdds(visit, debt),
     !isOpen(debt) && !isUnconfirmed(debt) && t('memberDebts.youOweNothing', { name }),
-    sayWhereToPay(visit, debt),
     // A sentence above has the unconfirmed part already, so the explanation leaves it out.
     explainDebt(visit, { ...debt, unconfirmed: { ...debt.unconfirmed, amount: '0' } }),
   ]);
@@ -133,45 +121,5 @@ function Repayments({ debts, firm, menu }: Props & { readonly menu: (debt: Debt)
       menu={menu}
       empty={false}
     />
-  );
-}
-
-/** Marks a part payment, or undoes a mark. A coordinator needs the creditor's signed paper. */
-function MarkForms({ debt, marksUnconfirmed }: { readonly debt: Debt; readonly marksUnconfirmed: boolean }) {
-  const visit = useMemberVisit();
-  const { t } = visit;
-  const { recordedAction, debtor, creditor, repaid, open } = marksUnconfirmed ? withUnconfirmed(debt) : debt;
-  // A mark states all that was repaid so far. With 10 repaid and 20 open, the form proposes 30.
-  const wholeDebt = add(repaid, open);
-  const isOwn = creditor?.id === visit.firm?.id;
-  const mayMark = isOwn || (isCoordinator(visit) && debtor?.id !== visit.firm?.id);
-  if (!mayMark || !isAboveZero(wholeDebt)) return null;
-  const values = { recordId: recordedAction?.id, enterpriseId: creditor?.id, 'repayments.0.debtorId': debtor?.id };
-  const paper = !isOwn && <Input name="evidence" label={t('memberDebts.paper')} required />;
-  const undoing = { total: { currency: repaid.currency }, earlierTotal: typeMoney(visit, repaid) };
-  return (
-    <>
-      <MenuForm title={t('memberDebts.enterAmount')} mutation="markRepaid" values={values}>
-        <Input
-          name="repayments.0.total"
-          label={t('memberDebts.total')}
-          currency={repaid.currency}
-          value={wholeDebt}
-          expected={null}
-          required
-        />
-        {paper}
-      </MenuForm>
-      {isAboveZero(repaid) && (
-        <MenuForm
-          title={t('memberDebts.undo')}
-          mutation="markRepaid"
-          values={{ ...values, 'repayments.0.total.amount': '0' }}
-        >
-          <Hidden values={flattenObject({ repayments: [undoing] })} />
-          {paper}
-        </MenuForm>
-      )}
-    </>
   );
 }

@@ -10,6 +10,7 @@ import { listUses } from '../../parts/records/uses';
 import { useVisit } from '../../visit';
 import { answerTones, findOutlay, getQuantity, isRepaidToPayer, nameQuantity } from './figures';
 import type { Part, RecordProps } from './query';
+import { SharedReceipt } from '../../parts/splits/shared-receipt';
 
 type PartProps = RecordProps & { readonly part: Part };
 
@@ -30,6 +31,7 @@ export function OwnPart({ record, part }: PartProps) {
           [t('recorded.payers.youPaid'), findOutlay(record, part.enterprise?.id)],
         ]}
       />
+      {record.splitBy && record.splitBy !== part.enterprise?.id && <SharedReceipt of={record} />}
       {record.phase === 'RECORDED' && <Answer record={record} part={part} />}
     </Card>
   );
@@ -70,7 +72,9 @@ function Answer({ record, part }: PartProps) {
       <Row>
         {answer !== 'CONFIRMED' && maySend(record, 'confirmRecordedAction') && (
           <MutationForm mutation="confirmRecordedAction" values={values}>
-            <RestsOn facts={[figures, record.settlement, record.happenedAt, record.payingMembers]} />
+            <RestsOn
+              facts={[figures, record.settlement, record.happenedAt, record.payingMembers, record.title, record.payTo]}
+            />
             <Button look={isUnanswered ? 'primary' : undefined}>
               {t(answer === 'OBJECTED' ? 'recorded.page.confirmAfterAll' : 'recorded.page.confirm')}
             </Button>
@@ -83,7 +87,8 @@ function Answer({ record, part }: PartProps) {
               record.splitBy ? t('split.objectHelp') : t('recorded.page.objectHelp', { settlement: record.settlement })
             }
             mutation="objectToRecordedAction"
-            values={values}
+            values={{ ...values, ...(record.splitBy && { isForPayer: 'true' }) }}
+            done={record.splitBy ? t('split.objectionSent') : undefined}
             button={isUnanswered ? 'plain' : undefined}
           >
             <Input name="reason" label={t('recorded.page.whatIsWrong')} />

@@ -42,6 +42,15 @@ export const recordDocument = graphql(
         ...DueFields
         proof
         payTo
+        checksNeeded
+        check {
+          version
+          isLeftOut
+          checkers {
+            id
+            name
+          }
+        }
         results(enterpriseId: $firm) {
           ...ActionSavingFields
         }

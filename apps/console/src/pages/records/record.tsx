@@ -18,12 +18,14 @@ import { Share } from '../../parts/notifications/share';
 import { MemberDebts } from './member-debts';
 import { linkToCorrection, loadObjectionsCard, ObjectionFromPaper } from './objections';
 import { OwnPart } from './own-part';
-import { OwnSplit, WaitingSplit } from './own-split';
+import { OwnSplit, SplitStanding } from './own-split';
 import { recordDocument, type Part, type RecordProps, type ShownRecord } from './query';
 import { Ending, Saving, WaitingRequest } from './standing';
 import { warnOfThirdPerson } from './third-person';
 import { EarlierVersions, Statement } from './versions';
 import { withQuery } from '../../address/with-query';
+import { loadSettling } from '../../parts/member-debts/balances';
+import { loadRefusal, SplitCheck } from './split-guards';
 
 export async function recordPage(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, format, linkTo } = visit;
@@ -50,7 +52,7 @@ export async function recordPage(visit: MemberVisit, id: string): Promise<PageCo
       {approvalCard}
       {!firm && !request?.noApprover && <Waiting of={{ id, dueSteps }} />}
       {firm && record.splitBy === firm.id ? (
-        <WaitingSplit record={record} />
+        <SplitStanding record={record} />
       ) : (
         request && !approvalCard && <WaitingRequest of={request} />
       )}
@@ -69,6 +71,8 @@ export async function recordPage(visit: MemberVisit, id: string): Promise<PageCo
 async function describeRecord(visit: MemberVisit, record: ShownRecord, firm: Firm | undefined) {
   const bills = await loadBills(visit, record.id);
   const details = { title: visit.t('common.details'), children: <Statement of={record} /> };
+  const debts = record.memberDebts ?? [];
+  const settling = visit.firm && (await loadSettling(visit, visit.firm, debts));
   return (
     <>
       {record.proposals.length === 0 && !firm && <PaymentStep of={record} />}
@@ -77,7 +81,12 @@ async function describeRecord(visit: MemberVisit, record: ShownRecord, firm: Fir
           <Share lines={[visit.t('share.split', { title: record.title })]} />
         </Row>
       )}
-      <MemberDebts debts={record.memberDebts ?? []} firm={firm} />
+      {settling?.repayCards}
+      <MemberDebts debts={debts} firm={firm}>
+        {Boolean(settling?.reminders.length) && <Row>{settling?.reminders}</Row>}
+      </MemberDebts>
+      {!firm && <SplitCheck record={record} />}
+      {await loadRefusal(visit, record, firm)}
       {firm ? <ForMember record={record} firm={firm} /> : await forOfficers(visit, record)}
       <Bills of={bills} />
       {!firm && hasObjection(record) ? <FinishedStage {...details} outcome="" /> : <Card {...details} />}

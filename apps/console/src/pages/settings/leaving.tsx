@@ -16,6 +16,18 @@ const document = graphql(`
     leaving @include(if: $isOfficer) {
       isArchiveAllowed
       obstacles
+      memberDebts {
+        debtor {
+          name
+        }
+        creditor {
+          name
+        }
+        amount {
+          amount
+          currency
+        }
+      }
     }
     waiting: proposals(first: 50, statuses: [OPEN], withoutDormant: true) @include(if: $isOfficer) {
       mutation
@@ -32,6 +44,7 @@ export async function leaving(visit: MemberVisit): Promise<PageContent> {
     <>
       <ArchiveCard {...status} />
       <ClosingCard {...status} />
+      <MemberDebtsCard {...status} />
       <ErasureCard {...status} />
     </>,
   );
@@ -106,6 +119,24 @@ function ClosingCard({ leaving: status, waiting }: Status) {
       {isClosable && (
         <Request waiting={waiting} mutation="closeAssociation" submit={t('leaving.close.submit')} look="plain" />
       )}
+    </Card>
+  );
+}
+
+function MemberDebtsCard({ leaving: status }: Status) {
+  const { t, format } = useMemberVisit();
+  if (!status?.memberDebts.length) return null;
+  return (
+    <Card title={t('memberDebts.title')} note={t('leaving.memberDebts')}>
+      {status.memberDebts.map(({ debtor, creditor, amount }) => (
+        <p>
+          {t('memberDebts.owes', {
+            debtor: format.name(debtor),
+            creditor: format.name(creditor),
+            amount: format.money(amount),
+          })}
+        </p>
+      ))}
     </Card>
   );
 }

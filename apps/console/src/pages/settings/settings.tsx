@@ -26,6 +26,7 @@ const document = graphql(`
         graceDays
         invoiceTolerance
         membersMayStart
+        splitsAtOnce
         minimumMembershipShare
         networkNames
         paymentDueDays
@@ -83,6 +84,7 @@ const ruleDefinitions = {
   disclosure: { kind: 'choice', alone: 'coarse' },
   networkNames: { kind: 'choice', alone: 'fewerNames' },
   membersMayStart: { kind: 'flag', alone: 'off' },
+  splitsAtOnce: { kind: 'flag', alone: 'off' },
   paymentDueDays: { kind: 'number', alone: 'none' },
   graceDays: { kind: 'number', alone: 'none' },
   smallDifferenceLimit: { kind: 'money', alone: 'lower' },
@@ -104,6 +106,7 @@ const groups = {
     'costLimit',
     'disclosure',
     'membersMayStart',
+    'splitsAtOnce',
   ],
   billing: [
     'paymentDueDays',

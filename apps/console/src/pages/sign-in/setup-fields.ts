@@ -18,7 +18,7 @@ export function readFounding(form: FormData): Founding {
     currency: read('currency'),
     timeZone: read('timeZone'),
     locale: read('locale'),
-    rules: { membersMayStart: read('membersMayStart') === 'true' },
+    rules: { membersMayStart: read('membersMayStart') === 'true', splitsAtOnce: read('splitsAtOnce') === 'true' },
     coordinator: officer('coordinator'),
     treasurer: officer('treasurer'),
   };

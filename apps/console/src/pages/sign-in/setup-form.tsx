@@ -87,6 +87,9 @@ function Association() {
         <Checkbox name="membersMayStart" checked>
           {t('change.field.membersMayStart')}
         </Checkbox>
+        <Checkbox name="splitsAtOnce" checked>
+          {t('change.field.splitsAtOnce')}
+        </Checkbox>
       </div>
     </Card>
   );

@@ -16,6 +16,10 @@ const document = graphql(
           partyName
           payTo
           happenedAt
+          showsReceipt
+          refund {
+            amount
+          }
           paid {
             amount
           }
@@ -31,6 +35,9 @@ const document = graphql(
             }
             quantity
             amount {
+              amount
+            }
+            extra {
               amount
             }
           }
@@ -52,19 +59,22 @@ export async function loadOwnSplit(visit: MemberVisit, firm: Firm, id: string) {
 }
 export type OwnSplit = NonNullable<Awaited<ReturnType<typeof loadOwnSplit>>>;
 
-export function toTypedForm({ format }: MemberVisit, split: OwnSplit): FormData {
+export function toTypedForm({ format }: MemberVisit, split: OwnSplit, isCorrection: boolean): FormData {
   const figure = (value: string | null | undefined) => (value ? format.typed(value) : '');
   const texts = (['title', 'partyName', 'payTo'] as const).map((name) => [name, split[name] ?? ''] as const);
   const form = toForm(texts);
   for (const name of ['paid', 'tax', 'shopPrice'] as const) form.set(`${name}.amount`, figure(split[name]?.amount));
+  if (isCorrection) form.set('refund.amount', figure(split.refund?.amount));
+  if (split.showsReceipt) form.set('showsReceipt', 'true');
   // A single share is shown as an empty field. `completeRequest` sends it as 1 again.
-  const rows = split.rows.flatMap(({ enterprise, quantity, amount }) =>
+  const rows = split.rows.flatMap(({ enterprise, quantity, amount, extra }) =>
     enterprise
       ? {
           id: enterprise.id,
           isTicked: true,
           quantity: quantity === '1' ? '' : figure(quantity),
           amount: figure(amount?.amount),
+          extra: figure(extra?.amount),
         }
       : [],
   );

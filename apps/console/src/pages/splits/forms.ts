@@ -1,6 +1,7 @@
 // Declares what the server does with the form for sharing an expense that one member paid before it calls the API.
 // `checks` can change or refuse a form. `questions` ask the person to confirm something. `unguarded` says why a form is
 // not merged with what others have changed meanwhile. See forms/define-form.ts.
+import { isAccountOrPhone } from '@jointly/kernel';
 import { defineForm, type Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { refuse } from '../../forms/refuse';
@@ -9,8 +10,9 @@ import { wantsSecondOne } from '../../forms/sent-before';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 import { unclear } from '../../texts/typed';
 import { askAboutShopPrice } from './shares';
-import { hasFigure, readRows } from './typed';
+import { hasFigure, isRefundAsPaid, readRows } from './typed';
 import { rewordByField } from '../../forms/reword';
+import { unpackChecks } from './check';
 
 /** The API's limit for one split. */
 const mostMembers = 30;
@@ -21,11 +23,19 @@ const requireTicks: Check = (form) => {
   if (readText(form, 'search').trim()) return refuse('SPLIT_SEARCH_OPEN', 'search');
   const rows = readRows(form);
   const index = rows.findIndex((row) => !row.isTicked && hasFigure(row));
-  const field = rows[index]?.amount ? 'amount' : 'quantity';
+  const field = (['amount', 'extra'] as const).find((name) => rows[index]?.[name]) ?? 'quantity';
   if (index >= 0) return refuse('SPLIT_NOT_TICKED', `rows.${index}.${field}`);
   const ticked = rows.filter(({ isTicked }) => isTicked);
   if (ticked.length > mostMembers) return unclear('SPLIT_TOO_MANY', { most: String(mostMembers) });
   return ticked.some(({ id }) => id !== form.get('enterpriseId')) ? form : unclear('SPLIT_WITH_NOBODY', {});
+};
+
+/** Under the rule `splitsAtOnce`, any other text about where to pay would make the split wait for an officer. */
+const requireSoundEntry: Check = (form, { who }) => {
+  if (isRefundAsPaid(form)) return refuse('SPLIT_REFUND', 'paid');
+  const payTo = readText(form, 'payTo').trim();
+  const isUnsound = payTo && who.association?.rules?.splitsAtOnce && !isAccountOrPhone(payTo);
+  return isUnsound ? refuse('SPLIT_ACCOUNT', 'payTo') : form;
 };
 
 /**
@@ -41,7 +51,10 @@ const completeRequest: Check = (form) => {
 
 const reword = rewordByField({
   happenedAt: 'SPLIT_TOO_OLD',
+  refund: 'SPLIT_REFUND_TOO_HIGH',
   rows: 'SPLIT_SUM',
+  'rows.enterpriseId': 'SPLIT_REFUSED',
+  'rows.extra': 'SPLIT_EXTRA',
   shopPrice: 'SPLIT_SHOP_PRICE',
   tax: 'SPLIT_TAX',
 });
@@ -49,8 +62,9 @@ const reword = rewordByField({
 export const splitForms = [
   defineForm('splitExpense', {
     unguarded: 'confirmsShown',
-    checks: [requireTicks, completeRequest, citeEarlierPaper],
+    checks: [requireSoundEntry, requireTicks, completeRequest, citeEarlierPaper],
     questions: [askAboutShopPrice],
     reword,
   }),
+  defineForm('checkSplit', { unguarded: 'confirmsShown', checks: [unpackChecks] }),
 ];

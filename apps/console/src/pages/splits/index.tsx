@@ -1,7 +1,7 @@
-// `/splits/new`: "I paid, split it". Once it is sent, a split is a record and has that page.
+// `/splits/new`: "I paid, split it". Once it is sent, a split is a record and has that page. `/splits/check` is for officers.
 import { readParameter } from '../../address/parameters';
 import { graphql } from '../../api/graphql';
-import { Button, Hidden, Input, MutationForm, Notice, Row } from '../../components';
+import { Button, Checkbox, Hidden, Input, MutationForm, Notice, Row } from '../../components';
 import { route, type Page } from '../../page';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { formPage, withHeader } from '../../parts/page-content';
@@ -13,6 +13,7 @@ import { loadOwnSplit } from './earlier';
 import { RareFields, WhoShares, type SplitProps } from './rows';
 import { loadOutputs } from './shares';
 import { beginForm, findReplacedId, prepareForm } from './shown-form';
+import { checkPage } from './check';
 
 const limitDocument = graphql(`
   query SplitLimit {
@@ -44,7 +45,10 @@ const splitForm: Page = async (visit) => {
   const note = association && t('split.form.limit', { limit: visit.format.money(association.rules.costLimit) });
   return formPage(
     correctedId
-      ? { title: t('split.form.correct'), back: [linkTo('recorded', id), earlier?.title ?? t('split.badge')] }
+      ? {
+          title: t(readParameter(visit, 'refund') ? 'split.refund' : 'split.form.correct'),
+          back: [linkTo('recorded', id), earlier?.title ?? t('split.badge')],
+        }
       : { title: t('split.start'), note, back: [linkTo(), t('navigation.to.home')] },
     <AsTyped refused={{ form, reasons }}>
       <SplitForm form={form} setting={setting} outputs={await loadOutputs(visit, form)} />
@@ -52,7 +56,7 @@ const splitForm: Page = async (visit) => {
   );
 };
 
-export const splits = route({ new: splitForm });
+export const splits = route({ new: splitForm, check: checkPage });
 
 const longestText = 200;
 
@@ -60,6 +64,8 @@ function SplitForm(props: SplitProps) {
   const { t, who, linkAs } = useMemberVisit();
   const { firm, corrected } = props.setting;
   const currency = who.association?.currency ?? '';
+  const isAtOnce = Boolean(who.association?.rules?.splitsAtOnce);
+  const next = corrected?.phase === 'RECORDED' ? 'split.form.afterCorrection' : 'split.form.next';
   return (
     <MutationForm
       class="form"
@@ -75,14 +81,25 @@ function SplitForm(props: SplitProps) {
         <Input name="paid" currency={currency} label={t('split.form.paid', { currency })} />
         <Input name="happenedAt" day="start" label={t('recorded.form.happenedAt', { kind: 'PURCHASE' })} />
       </div>
+      {corrected && (
+        <Input
+          name="refund"
+          currency={currency}
+          label={t('split.form.refund', { currency })}
+          hint={t('split.form.refundHint')}
+        />
+      )}
       <WhoShares {...props} />
       <RareFields {...props} />
       <Input name="partyName" label={t('split.form.shop')} maxLength={longestText} />
       <EarlierPaper of={corrected?.evidence} label={t('split.form.receipt')} removal={t('split.form.removeReceipt')} />
+      <Checkbox name="showsReceipt">{t('split.form.showsReceipt')}</Checkbox>
       <Input name="payTo" label={t('split.form.payTo')} hint={t('split.form.payToHint')} maxLength={longestText} />
-      <small>{t(corrected?.phase === 'RECORDED' ? 'split.form.afterCorrection' : 'split.form.next')}</small>
+      <small>{t(next, { isAtOnce: String(isAtOnce) })}</small>
       <Row>
-        <Button look="primary">{t(corrected ? 'common.sendForApproval' : 'split.form.send')}</Button>
+        <Button look="primary">
+          {t(corrected ? (isAtOnce ? 'common.save' : 'common.sendForApproval') : 'split.form.send')}
+        </Button>
         <button {...askButton} value="update" class="without-script">
           {t('recorded.form.calculate')}
         </button>

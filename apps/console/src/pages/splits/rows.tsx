@@ -82,6 +82,7 @@ export function RareFields({ form, setting }: SplitProps) {
               <div>{nameMember(visit, setting, id)}</div>
               <Input name={`rows.${index}.quantity`} type="decimal" label={t('split.form.shares')} />
               <Input name={`rows.${index}.amount`} currency={currency} label={t('common.amount')} />
+              <Input name={`rows.${index}.extra`} currency={currency} label={t('split.form.extra')} />
             </div>
           ))}
         </div>

@@ -7,7 +7,7 @@ import { add, sum } from '../../parts/money/amounts';
 import { askAboutGaps } from '../../parts/prices-alone/gaps';
 import { createFigureReader, ignoreRefusedQuery, type Outputs } from '../../parts/records/live-form';
 import type { MemberVisit } from '../../visit';
-import { readRows } from './typed';
+import { isRefundAsPaid, readRows } from './typed';
 
 const document = graphql(
   `
@@ -34,21 +34,24 @@ function readFigures(visit: MemberVisit, form: FormData) {
   const paid = read.money(field('paid.amount'));
   const rows = readRows(form)
     .filter(({ isTicked }) => isTicked)
-    .map(({ id, quantity, amount }) => ({
+    .map(({ id, quantity, amount, extra }) => ({
       enterpriseId: id,
       quantity: read.quantity(quantity),
       amount: read.money(amount),
+      extra: read.money(extra),
     }));
   const happenedAt = read.day(field('happenedAt.start')) ?? visit.format.now;
   const tax = read.money(field('tax.amount'));
+  const refund = read.money(field('refund.amount'));
   return {
-    figures: paid && { enterpriseId: field('enterpriseId'), paid, tax, happenedAt, rows },
+    figures: paid && { enterpriseId: field('enterpriseId'), paid, tax, refund, happenedAt, rows },
     doubt: read.doubts[0],
   };
 }
 
 export async function loadOutputs(visit: MemberVisit, form: FormData): Promise<Outputs> {
   const { t, format } = visit;
+  if (isRefundAsPaid(form)) return visit.refused ? {} : { shares: t('formError.SPLIT_REFUND') };
   const { figures, doubt } = readFigures(visit, form);
   if (doubt) return visit.refused ? {} : { shares: format.refusal(doubt) };
   if (!figures?.rows.some(({ enterpriseId }) => enterpriseId !== figures.enterpriseId)) return {};

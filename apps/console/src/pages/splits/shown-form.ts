@@ -46,7 +46,9 @@ export async function beginForm(
   const { format } = visit;
   const { firm, presentIds, corrected } = setting;
   const latest = await loadLatestSplits(visit, firm);
-  const form = earlier ? toTypedForm(visit, earlier) : toForm([['payTo', latest.own[0]?.payTo ?? '']]);
+  const form = earlier
+    ? toTypedForm(visit, earlier, Boolean(corrected))
+    : toForm([['payTo', latest.own[0]?.payTo ?? '']]);
   form.set('do', 'splitExpense');
   form.set('enterpriseId', firm.id);
   form.set('happenedAt.start', format.field(corrected?.happenedAt ?? format.now));

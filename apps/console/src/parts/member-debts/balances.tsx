@@ -3,14 +3,14 @@
 // 50 and is owed 20, its `net` is 30. A negative `net` is what this member has to pay.
 import { compact, difference } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
-import { Card, FinishedStage, Stack } from '../../components';
+import { Card, FinishedStage, Row, Stack } from '../../components';
 import { uses } from '../../components/shell/sections';
 import { joinWithDots } from '../../texts/join';
 import { useMemberVisit, type Firm, type MemberVisit } from '../../visit';
-import { moneyFields } from '../joint-actions/summary';
 import { isAboveZero, isBelowZero, isZero, sum, withoutSign } from '../money/amounts';
-import { debtFields, explainDebt, isOpen, sayWhereToPay, type Debt } from './debt';
+import { debtFields, explainDebt, isOpen, type Debt } from './debt';
 import { loadShareQuestion } from './question';
+import { balanceFields, Reminder, RepayCard } from './settling';
 import { RepaidTicks } from './ticks';
 
 const document = graphql(
@@ -18,12 +18,7 @@ const document = graphql(
     query MemberBalances($firm: ID!, $hasParts: Boolean!) {
       enterprise(id: $firm) {
         memberBalances {
-          enterprise {
-            name
-          }
-          net {
-            ...MoneyFields
-          }
+          ...MemberBalanceFields
           debts @include(if: $hasParts) {
             ...MemberDebtFields
           }
@@ -34,7 +29,7 @@ const document = graphql(
       }
     }
   `,
-  [debtFields, moneyFields],
+  [balanceFields, debtFields],
 );
 
 /** With `hasParts`, it also loads the single debts, and the claims that the debtors have not confirmed yet. */
@@ -47,19 +42,13 @@ async function loadBalances(visit: MemberVisit, firm: Firm, hasParts: boolean) {
 }
 type Balance = Awaited<ReturnType<typeof loadBalances>>['balances'][number];
 
-function nameBalance({ t, format }: MemberVisit, { enterprise, net }: Balance): string {
-  const name = format.name(enterprise);
-  const amount = format.money(withoutSign(net));
-  return t(isAboveZero(net) ? 'memberDebts.owesYou' : 'memberDebts.youOwe', { name, amount });
-}
-
 /** Lists the debts that explain a balance: the open ones, and those that were offset against them. */
 const listPartsOfNet = ({ net, debts = [] }: Balance) =>
   isZero(net) ? [] : debts.filter((debt) => isOpen(debt) || isAboveZero(debt.offset));
 
 interface SumProps {
   readonly firm: Firm;
-  readonly title: string;
+  readonly title?: string;
   readonly debts: readonly Debt[];
 }
 
@@ -68,8 +57,6 @@ const mostUnfoldedParts = 6;
 function SumWithParts({ firm, title, debts }: SumProps) {
   const visit = useMemberVisit();
   const { t, format, linkAs } = visit;
-  const ownDebts = debts.filter(({ debtor }) => debtor?.id === firm.id);
-  const whereToPay = ownDebts.map((debt) => sayWhereToPay(visit, debt)).find(Boolean);
   const parts = debts.map((debt) => {
     const { recordedAction: record, open } = debt;
     const day = record && format.shortDay(record.happenedAt);
@@ -82,8 +69,7 @@ function SumWithParts({ firm, title, debts }: SumProps) {
   });
   return (
     <Stack isTight>
-      <b>{title}</b>
-      {whereToPay && <p>{whereToPay}</p>}
+      {title && <b>{title}</b>}
       {parts.length > mostUnfoldedParts ? (
         <details>
           <summary>{t('common.details')}</summary>
@@ -101,20 +87,36 @@ export async function loadMemberDebts(visit: MemberVisit, firm: Firm) {
   const { t, format } = visit;
   const { balances, unconfirmedClaims } = await loadBalances(visit, firm, true);
   const question = await loadShareQuestion(visit, firm);
-  const open = balances.filter(({ net }) => !isZero(net));
+  const toPay = balances.filter(({ net }) => isBelowZero(net));
+  const open = balances.filter(({ net }) => isAboveZero(net));
   const settled = balances.flatMap((balance) => {
     const debts = difference(balance.debts ?? [], listPartsOfNet(balance));
     return debts.length > 0 ? [<SumWithParts firm={firm} title={format.name(balance.enterprise)} debts={debts} />] : [];
   });
   const unconfirmed = sum(unconfirmedClaims.map((debt) => debt.unconfirmed));
-  const show = (balance: Balance) => (
-    <SumWithParts firm={firm} title={nameBalance(visit, balance)} debts={listPartsOfNet(balance)} />
-  );
+  const show = (balance: Balance) => {
+    const title = t('memberDebts.owesYou', {
+      name: format.name(balance.enterprise),
+      amount: format.money(balance.net),
+    });
+    return [
+      <SumWithParts firm={firm} title={title} debts={listPartsOfNet(balance)} />,
+      <Row>
+        <Reminder of={balance} firm={firm} />
+      </Row>,
+    ];
+  };
   const cards = (
     <>
       {question?.card}
+      {(toPay.length > 0 || open.length > 0) && <span id="members" class="hide" />}
+      {toPay.map((balance) => (
+        <RepayCard of={balance}>
+          <SumWithParts firm={firm} debts={listPartsOfNet(balance)} />
+        </RepayCard>
+      ))}
       {(open.length > 0 || unconfirmed) && (
-        <Card id="members" title={t('memberDebts.title')} note={t('memberDebts.note')}>
+        <Card title={t('memberDebts.title')} note={t('memberDebts.note')}>
           {open.map(show)}
           <RepaidTicks firm={firm} debts={open.flatMap(({ debts }) => debts ?? [])} />
           {unconfirmed && (
@@ -133,7 +135,26 @@ export async function loadMemberDebts(visit: MemberVisit, firm: Firm) {
       )}
     </>
   );
-  return { cards, owesMembers: question !== undefined || open.some(({ net }) => isBelowZero(net)) };
+  return { cards, owesMembers: question !== undefined || toPay.length > 0 };
+}
+
+/** For a record's page: how to repay, or to remind, the members with which the firm has an open debt in it. */
+export async function loadSettling(visit: MemberVisit, firm: Firm, debts: readonly Debt[]) {
+  const otherIds = debts.filter(isOpen).flatMap(({ debtor, creditor }) => {
+    const ids = [debtor?.id, creditor?.id];
+    return ids.includes(firm.id) ? ids : [];
+  });
+  const { balances } = otherIds.length > 0 ? await loadBalances(visit, firm, false) : { balances: [] };
+  const shown = balances.filter(({ enterprise }) => otherIds.includes(enterprise?.id));
+  const isOfSeveral = ({ net }: Balance) => !debts.some(({ open }) => open.amount === withoutSign(net).amount);
+  return {
+    repayCards: shown
+      .filter(({ net }) => isBelowZero(net))
+      .map((balance) => (
+        <RepayCard of={balance}>{isOfSeveral(balance) && <p>{visit.t('memberDebts.ofSeveral')}</p>}</RepayCard>
+      )),
+    reminders: shown.filter(({ net }) => isAboveZero(net)).map((balance) => <Reminder of={balance} firm={firm} />),
+  };
 }
 
 /** Returns the card for Home, which has only the totals to pay and to receive. */

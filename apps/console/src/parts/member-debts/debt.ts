@@ -1,7 +1,7 @@
 // Words a debt between two members. It arises when the creditor paid the debtor's `share` of a recorded action. For
 // example, of a share of 100, 30 is `repaid` and 20 is `offset` against a debt the other way, so 50 is `open`.
 // `unconfirmed` is added once the debtor confirms it. `undone` is a repayment that was marked and then taken back.
-// `splitBy` is the member that entered the expense itself, and `payTo` says where that member wants its money.
+// `splitBy` is the member that entered the expense itself.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { joinWithDots } from '../../texts/join';
@@ -17,7 +17,6 @@ export const debtFields = graphql(
         title
         happenedAt
         splitBy
-        payTo
       }
       debtor {
         id
@@ -42,6 +41,9 @@ export const debtFields = graphql(
         }
         markedAt
         undoneAt
+      }
+      givenUp {
+        ...MoneyFields
       }
       offset {
         ...MoneyFields
@@ -68,20 +70,14 @@ export function sayWhatConfirmingAdds({ t, format }: Visit, { recordedAction, cr
   return recordedAction?.splitBy === creditor?.id ? sentence : `${sentence} ${t('memberDebts.payerSees', { name })}`;
 }
 
-/** Says where to pay an open debt to the author of a split. */
-export function sayWhereToPay({ t, format }: Visit, debt: Debt): string | undefined {
-  const { splitBy, payTo } = debt.recordedAction ?? {};
-  if (!payTo || splitBy !== debt.creditor?.id || !isOpen(debt)) return undefined;
-  return t('memberDebts.payTo', { name: format.name(debt.creditor), payTo });
-}
-
 /** Says why the open amount differs from the share. With `firm`, it also says which way a repayment went. */
 export function explainDebt({ t, format }: Visit, debt: Debt, firm?: Firm): string {
-  const { debtor, share, unconfirmed, repaid, offset, open } = debt;
+  const { debtor, share, unconfirmed, repaid, givenUp, offset, open } = debt;
   const ownWords = debtor?.id === firm?.id ? 'memberDebts.youRepaid' : 'memberDebts.repaidToYou';
   return joinWithDots(
     Number(open.amount) > Number(share.amount) && t('memberDebts.owedBack'),
     isAboveZero(repaid) && t(firm ? ownWords : 'memberDebts.repaid', { amount: format.money(repaid) }),
+    isAboveZero(givenUp) && t('memberDebts.givenUp', { amount: format.money(givenUp) }),
     isAboveZero(offset) && t('memberDebts.offset', { amount: format.money(offset) }),
     isAboveZero(unconfirmed) && t('memberDebts.unconfirmed', { amount: format.money(unconfirmed) }),
     debt.undone &&

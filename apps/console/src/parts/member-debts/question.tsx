@@ -1,5 +1,5 @@
 // The card that asks a member to confirm its share of what another member paid, or to object. The member owes the share
-// only once it has confirmed. No reminders are sent, so this task gets a card and not just a line.
+// only once it has confirmed. No message reminds it of that, so this task gets a card and not just a line.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Button, Card, Input, MenuForm, MutationForm, RestsOn, Row } from '../../components';
@@ -8,6 +8,7 @@ import { moneyFields } from '../joint-actions/summary';
 import { add, sum } from '../money/amounts';
 import { loadOwnTasks } from '../tasks/own';
 import { debtFields, isUnconfirmed, sayWhatConfirmingAdds } from './debt';
+import { SharedReceipt, sharedReceiptFields } from '../splits/shared-receipt';
 
 const document = graphql(
   `
@@ -18,6 +19,7 @@ const document = graphql(
         happenedAt
         splitBy
         settlement
+        ...SharedReceiptFields
         parts {
           enterprise {
             id
@@ -35,7 +37,7 @@ const document = graphql(
       }
     }
   `,
-  [debtFields, moneyFields],
+  [debtFields, moneyFields, sharedReceiptFields],
 );
 
 /** It asks about one record at a time. The member's tasks list the others. */
@@ -70,6 +72,7 @@ function ShareQuestion({ record, firm }: Props) {
       {debts.map((debt) => (
         <p>{sayWhatConfirmingAdds(visit, debt)}</p>
       ))}
+      {splitBy && <SharedReceipt of={record} />}
       {debts.length === 0 && <p>{t('memberDebts.addsNothing', { amount })}</p>}
       <MutationForm
         mutation="confirmRecordedAction"
@@ -78,7 +81,16 @@ function ShareQuestion({ record, firm }: Props) {
         done={t('recorded.ownAnswers.CONFIRMED')}
       >
         {/* The form is refused if these facts have changed since the page was shown. */}
-        <RestsOn facts={[id, share, happenedAt, debts.map(({ creditor, unconfirmed }) => [creditor, unconfirmed])]} />
+        <RestsOn
+          facts={[
+            id,
+            share,
+            happenedAt,
+            debts.map(({ creditor, unconfirmed }) => [creditor, unconfirmed]),
+            title,
+            record.payTo,
+          ]}
+        />
         <Row>
           <Button look="primary">{t('split.home.confirm', { amount })}</Button>
           <MenuForm
@@ -86,7 +98,8 @@ function ShareQuestion({ record, firm }: Props) {
             heading={title}
             note={splitBy ? t('split.objectHelp') : t('recorded.page.objectHelp', { settlement })}
             mutation="objectToRecordedAction"
-            values={values}
+            values={{ ...values, ...(splitBy && { isForPayer: 'true' }) }}
+            done={splitBy ? t('split.objectionSent') : undefined}
             button="plain"
           >
             <Input name="reason" label={t('recorded.page.whatIsWrong')} />

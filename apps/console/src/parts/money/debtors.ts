@@ -16,7 +16,7 @@ const document = graphql(`
         currency
       }
       dueAt
-      overdueSince
+      overdueAt
       taskKeys
     }
   }
@@ -33,5 +33,5 @@ export function summariseDebtors({ t, format }: Visit, debtors: readonly Debtor[
   return total && t('debtors.owe', { count: debtors.length, name, amount: format.money(total) });
 }
 
-export const countDaysLate = ({ format }: Visit, { overdueSince }: Debtor): number =>
-  overdueSince ? countDaysOverdue(format, overdueSince) : 0;
+export const countDaysLate = ({ format }: Visit, { overdueAt }: Debtor): number =>
+  overdueAt ? countDaysOverdue(format, overdueAt) : 0;

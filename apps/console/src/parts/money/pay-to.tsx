@@ -1,15 +1,14 @@
 // The card that tells a member how much to pay, to which account, and with which reference. `entered` is what has
 // arrived but is not approved yet. `epcCode` is the text of a QR code that European banking apps read.
-import { renderSVG } from 'uqr';
 import { days, millisecondsBetween } from '@jointly/kernel';
-import { Card, Figure, FinishedStage, Notice, Row } from '../../components';
+import { Card, FinishedStage, Notice, Row } from '../../components';
 import type { CardProps } from '../../components/layout';
 import { isClosed, useMemberVisit, useVisit } from '../../visit';
 import { Due } from '../tasks/rows';
 import { isAboveZero } from './amounts';
 import { OwedParts } from './owed';
 import type { ToPay } from './to-pay.query';
-import { countDecimals } from '../../texts/decimals';
+import { AmountToPay, Detail, QrCode } from './payment-details';
 import { joinWithDots } from '../../texts/join';
 
 /** Members are told for 60 days that the account was changed. */
@@ -32,12 +31,6 @@ export function PayTo({ of: payment, isFolded, children }: Props) {
   if (payment.isAllEntered) return <>{enteredNotice}</>;
   const isWholeDebt = amount.amount === owed.open.amount;
   const isPayable = isAboveZero(amount) && !isClosed(visit);
-  // The amount is copied without thousands separators, for pasting into a banking app.
-  const plainAmount = format.number(amount.amount, {
-    numberingSystem: 'latn',
-    useGrouping: false,
-    minimumFractionDigits: countDecimals(amount.amount),
-  });
   const title = t(isWholeDebt ? 'money.youOwe' : 'money.pay.left');
   const standing = (
     <>
@@ -47,10 +40,7 @@ export function PayTo({ of: payment, isFolded, children }: Props) {
   );
   const body = (
     <div class="body payment">
-      <div class="to-copy">
-        <Figure value={amount} />
-        {isPayable && <Copy label={t('common.amount')} text={plainAmount} />}
-      </div>
+      <AmountToPay amount={amount} mayCopy={isPayable} />
       <Row>
         {!isWholeDebt && <small>{t('money.pay.inAll', { amount: format.exact(owed.open) })}</small>}
         {!isFolded && standing}
@@ -62,12 +52,7 @@ export function PayTo({ of: payment, isFolded, children }: Props) {
       {isPayable && <Detail label={t('money.reference')} text={payment.reference} />}
       {isPayable && <small>{t('money.referenceHint')}</small>}
       {isClosed(visit) && <p>{t('money.pay.closed')}</p>}
-      {!isClosed(visit) && epcCode && (
-        <details>
-          <summary>{t('money.pay.scan')}</summary>
-          <div dangerouslySetInnerHTML={{ __html: renderSVG(epcCode, { ecc: 'M', border: 4, pixelSize: 1 }) }} />
-        </details>
-      )}
+      {!isClosed(visit) && epcCode && <QrCode text={epcCode} />}
     </div>
   );
   if (!isFolded)
@@ -98,33 +83,6 @@ function Account({ of: { account, iban, advice } }: Props) {
       <Detail label={t('money.accountFields.holder')} text={holder} />
       <Detail label={t('money.pay.account', { provider })} text={iban ?? number} shown={shownNumber} />
     </>
-  );
-}
-
-type CopyProps = Readonly<Record<'label' | 'text', string>>;
-
-const Detail = ({ label, text, shown = text }: CopyProps & { readonly shown?: string }) => (
-  <div class="to-copy">
-    <p>
-      <small>{label}</small> <b>{shown}</b>
-    </p>
-    <Copy label={label} text={text} />
-  </div>
-);
-
-function Copy({ label, text }: CopyProps) {
-  const { t } = useVisit();
-  const word = t('money.pay.copy');
-  return (
-    <button
-      type="button"
-      class="quiet"
-      data-copy={text}
-      data-copied={t('money.pay.copied')}
-      aria-label={`${word} ${label}`}
-    >
-      {word}
-    </button>
   );
 }
 

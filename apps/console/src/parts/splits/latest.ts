@@ -17,8 +17,10 @@ const document = graphql(`
         parts {
           enterprise {
             id
+            name
           }
           answer
+          objectedToPayerAt
         }
       }
     }

@@ -29,9 +29,11 @@ export async function loadOwnSplits(visit: MemberVisit) {
 
 /** Returns undefined if the split needs no line on Home. */
 function describeOwnSplit({ t, format }: Visit, { phase, parts, enteredAt }: LatestSplit): string | undefined {
-  if (phase !== 'WAITING' && daysAfter(enteredAt as Instant, daysOnHome) < format.now) return undefined;
+  const isRecent = (at: string) => daysAfter(at as Instant, daysOnHome) >= format.now;
+  const objector = parts.find((part) => part.answer === 'OBJECTED' && isRecent(part.objectedToPayerAt ?? enteredAt));
+  if (phase === 'RECORDED' && objector) return t('split.objects', { name: format.name(objector.enterprise) });
+  if (phase !== 'WAITING' && !isRecent(enteredAt)) return undefined;
   if (phase !== 'RECORDED') return t(`recorded.status.${phase}`);
-  if (parts.some(({ answer }) => answer === 'OBJECTED')) return t('recorded.status.OBJECTED');
   const count = parts.filter(({ answer }) => answer !== 'CONFIRMED').length;
   return count > 0 ? t('split.home.unconfirmed', { count }) : undefined;
 }

@@ -1,5 +1,5 @@
-// The API has one task for the members' payments in each joint action, and one for each supplier's bill. Pages show a
-// book's tasks of each sort as one entry.
+// The API has one task for the members' payments in each joint action, for each supplier's bill, and for each split to
+// check. Pages show a book's tasks of each sort as one entry.
 import { difference, mapAsync } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import type { MemberVisit } from '../../visit';
@@ -58,13 +58,22 @@ function mergeBills(visit: MemberVisit, tasks: readonly Waiting[]): Merged[] {
   return [{ tasks, entry: { ...entry, due: tasks[0]?.dueAt ?? null, isDueByDay: true, hasLaterBills: true } }];
 }
 
+function mergeSplitChecks(visit: MemberVisit, tasks: readonly Waiting[]): Merged[] {
+  const title = visit.t('split.check.task', { count: tasks.length });
+  return tasks.length > 0 ? [{ tasks, entry: { title, href: visit.linkTo('splits', 'check'), icon: 'tasks' } }] : [];
+}
+
 /** Of merged tasks, only the first stays among `tasks`. `findEntry` returns the entry that stands for them all. */
-export async function mergePayments(visit: MemberVisit, all: readonly Waiting[]) {
+export async function mergeTasks(visit: MemberVisit, all: readonly Waiting[]) {
   const incomingByBook = groupBy(all.filter(isIncoming), ({ book }) => book?.id ?? '');
   const billsByBook = groupBy(all.filter(findSuppliersBill), (task) => findSuppliersBill(task)?.book?.id ?? '');
   const merged = [
     ...(await mapAsync([...incomingByBook], ([book, tasks]) => mergeIncoming(visit, book, tasks))).flat(),
     ...[...billsByBook.values()].flatMap((tasks) => mergeBills(visit, tasks)),
+    ...mergeSplitChecks(
+      visit,
+      all.filter(({ command }) => command === 'checkSplit'),
+    ),
   ];
   const coveredTasks = merged.flatMap(({ tasks }) => tasks.slice(1));
   return {

@@ -7,7 +7,7 @@ import { isAboveZero } from '../money/amounts';
 import { loadToPay, type ToPay } from '../money/to-pay.query';
 import { listToDos, toToDo, type ToDo } from './to-do';
 import type { Waiting } from './to-do.query';
-import { mergePayments } from './merged';
+import { mergeTasks } from './merged';
 
 /** Returns the member's id if the task is to pay a bill. Such a task names no command. */
 export const findPayer = ({ command, subject, enterprise }: Waiting) =>
@@ -28,7 +28,7 @@ export function nameBills(visit: MemberVisit, payment: ToPay, tasks: readonly Wa
 export async function loadToDos(visit: MemberVisit, tasks: readonly Waiting[]): Promise<ToDo[]> {
   const payers = uniq(tasks.flatMap((task) => findPayer(task) ?? []));
   const payments = await flatMapAsync(payers, (firm) => loadToPay(visit, firm));
-  const merged = await mergePayments(visit, tasks);
+  const merged = await mergeTasks(visit, tasks);
   return listToDos(visit, merged.tasks, (task) => {
     const toDo = merged.findEntry(task) ?? toToDo(visit, task);
     const payment = payments.find((candidate) => isPaidBy(candidate, task));

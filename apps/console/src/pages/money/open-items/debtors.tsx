@@ -27,7 +27,7 @@ export async function debtorsPage(visit: MemberVisit, book: Book): Promise<PageC
           name: { label: t('common.member'), value: ({ enterprise }) => format.name(enterprise) },
           due: {
             label: t('common.status'),
-            cell: ({ dueAt, overdueSince }) => <Due at={overdueSince ?? dueAt} isByDay />,
+            cell: ({ dueAt, overdueAt }) => <Due at={overdueAt ?? dueAt} isByDay />,
             place: 'brief',
           },
           amount: { label: t('money.columns.open'), value: 'amount', place: 'key' },

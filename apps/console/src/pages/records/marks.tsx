@@ -1,0 +1,82 @@
+// The forms with which a creditor states what has arrived of one debt, or gives up the rest.
+import { flattenObject } from 'es-toolkit';
+import { Hidden, Input, MenuForm } from '../../components';
+import type { Debt } from '../../parts/member-debts/debt';
+import { typeMoney } from '../../parts/member-debts/ticks';
+import { add, isAboveZero } from '../../parts/money/amounts';
+import { isCoordinator, useMemberVisit } from '../../visit';
+
+/**
+ * Adds the unconfirmed part to what can be marked: 30 open and 10 unconfirmed give 40. An offset debt stays as it is,
+ * since a mark would settle the offset part first, and so reopen the payer's own debt.
+ */
+export const withUnconfirmed = (debt: Debt): Debt =>
+  isAboveZero(debt.offset) ? debt : { ...debt, open: add(debt.open, debt.unconfirmed) };
+
+/** Marks a part payment, or undoes a mark. A coordinator needs the creditor's signed paper. */
+export function MarkForms({ debt, marksUnconfirmed }: { readonly debt: Debt; readonly marksUnconfirmed: boolean }) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const { recordedAction, debtor, creditor, repaid, givenUp, open } = marksUnconfirmed ? withUnconfirmed(debt) : debt;
+  // A mark states all that was repaid so far. With 10 repaid and 20 open, the form proposes 30.
+  const wholeDebt = add(add(repaid, givenUp), open);
+  const isOwn = creditor?.id === visit.firm?.id;
+  const mayMark = isOwn || (isCoordinator(visit) && debtor?.id !== visit.firm?.id);
+  if (!mayMark || !isAboveZero(wholeDebt)) return null;
+  const values = { recordId: recordedAction?.id, enterpriseId: creditor?.id, 'repayments.0.debtorId': debtor?.id };
+  const paper = !isOwn && <Input name="evidence" label={t('memberDebts.paper')} required />;
+  const undoing = { total: { currency: repaid.currency }, earlierTotal: typeMoney(visit, repaid) };
+  const keepingRepaid = { total: typeMoney(visit, repaid), earlierTotal: typeMoney(visit, repaid) };
+  const givingUp = typeMoney(visit, add(givenUp, open));
+  const keeping = (
+    <Hidden values={flattenObject({ repayments: [{ ...keepingRepaid, givenUp: { currency: open.currency } }] })} />
+  );
+  const words = { name: visit.format.name(debtor), amount: visit.format.money(open) };
+  return (
+    <>
+      <MenuForm title={t('memberDebts.enterAmount')} mutation="markRepaid" values={values}>
+        <Input
+          name="repayments.0.total"
+          label={t('memberDebts.total')}
+          currency={repaid.currency}
+          value={wholeDebt}
+          expected={null}
+          required
+        />
+        {paper}
+      </MenuForm>
+      {isAboveZero(repaid) && (
+        <MenuForm
+          title={t('memberDebts.undo')}
+          mutation="markRepaid"
+          values={{ ...values, 'repayments.0.total.amount': '0' }}
+        >
+          <Hidden values={flattenObject({ repayments: [undoing] })} />
+          {paper}
+        </MenuForm>
+      )}
+      {isAboveZero(open) && (
+        <MenuForm
+          title={t('memberDebts.giveUp')}
+          note={t('memberDebts.giveUpHelp', words)}
+          mutation="markRepaid"
+          values={{ ...values, 'repayments.0.givenUp.amount': givingUp.amount }}
+          isDangerous
+        >
+          {keeping}
+          {paper}
+        </MenuForm>
+      )}
+      {isAboveZero(givenUp) && (
+        <MenuForm
+          title={t('memberDebts.claimAgain')}
+          mutation="markRepaid"
+          values={{ ...values, 'repayments.0.givenUp.amount': '0' }}
+        >
+          {keeping}
+          {paper}
+        </MenuForm>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,128 @@
+// `/splits/check`: an officer checks many splits at once. They are between the members already, and count in the results
+// only after this check.
+import { graphql } from '../../api/graphql';
+import { Card, Checkbox, EmptyState, Form } from '../../components';
+import type { Check } from '../../forms/define-form';
+import { toForm } from '../../forms/requests';
+import type { Page } from '../../page';
+import { moneyFields } from '../../parts/joint-actions/summary';
+import { add, sum } from '../../parts/money/amounts';
+import { withHeader } from '../../parts/page-content';
+import { joinWithDots } from '../../texts/join';
+import { unclear } from '../../texts/typed';
+import { keepsBooks, useMemberVisit } from '../../visit';
+import type { ResultOf } from 'gql.tada';
+
+const document = graphql(
+  `
+    query SplitsToCheck {
+      splitsToCheck {
+        id
+        title
+        partyName
+        happenedAt
+        checksNeeded
+        check {
+          version
+          checkers {
+            name
+          }
+        }
+        payingMembers {
+          name
+        }
+        total {
+          ...MoneyFields
+        }
+        evidence {
+          path
+        }
+        parts {
+          enterprise {
+            name
+          }
+          answer
+          amount {
+            ...MoneyFields
+          }
+          tax {
+            ...MoneyFields
+          }
+          saved {
+            ...MoneyFields
+          }
+        }
+      }
+    }
+  `,
+  [moneyFields],
+);
+type Split = NonNullable<ResultOf<typeof document>['splitsToCheck']>[number];
+
+function Entry({ of: split }: { readonly of: Split }) {
+  const { t, format, linkTo } = useMemberVisit();
+  const { id, title, partyName, happenedAt, total, parts, check, evidence } = split;
+  const payer = format.name(split.payingMembers?.[0]);
+  const shares = parts.map(({ enterprise, answer, amount, tax }) =>
+    t('split.check.share', { name: format.name(enterprise), amount: format.exact(add(amount, tax)), answer }),
+  );
+  const saved = sum(parts.flatMap((part) => part.saved ?? []));
+  const missingCount = (split.checksNeeded ?? 1) - (check?.checkers.length ?? 0) - 1;
+  return (
+    <div class="stack tight">
+      <Checkbox name="ticks" value={`${id} ${check?.version}`} checked>
+        <b>{joinWithDots(title, total && format.money(total))}</b>
+      </Checkbox>
+      <small>{joinWithDots(t('split.check.paidBy', { name: payer }), partyName, format.day(happenedAt))}</small>
+      <p>{joinWithDots(...shares)}</p>
+      {saved && <p>{t('split.check.saving', { amount: format.money(saved), count: missingCount })}</p>}
+      <p>
+        <a href={linkTo('recorded', id)}>{t('common.details')}</a>
+        {evidence?.path ? (
+          <>
+            {' '}
+            · <a href={evidence.path}>{t('split.receipt')}</a>
+          </>
+        ) : (
+          ` · ${t('split.check.noReceipt')}`
+        )}
+      </p>
+    </div>
+  );
+}
+
+export const checkPage: Page = async (visit) => {
+  const { t, linkTo } = visit;
+  if (!keepsBooks(visit)) return undefined;
+  const splits = (await visit.query(document)).splitsToCheck ?? [];
+  const back = [linkTo('recorded'), t('navigation.to.recorded')] as const;
+  return withHeader(
+    { back, title: t('step.checkSplit.title'), note: t('split.check.help'), isNarrow: true },
+    <Card>
+      {splits.length === 0 ? (
+        <EmptyState icon="check" title={t('split.check.none')} />
+      ) : (
+        <Form
+          mutation="checkSplit"
+          values={{ mayCount: 'true' }}
+          submit={t('split.check.submit')}
+          done={t('split.check.done')}
+        >
+          {splits.map((split) => (
+            <Entry of={split} />
+          ))}
+        </Form>
+      )}
+    </Card>,
+  );
+};
+
+/** Turns the ticks into one request for each split. A form that names its record has no ticks. */
+export const unpackChecks: Check = (form) => {
+  if (form.has('recordId')) return form;
+  const rows = form.getAll('ticks').map((tick, index) => {
+    const [recordId = '', version = ''] = typeof tick === 'string' ? tick.split(' ') : [];
+    return [`each..${index}.`, new URLSearchParams({ recordId, version }).toString()] as const;
+  });
+  return rows.length > 0 ? toForm([...form, ...rows]) : unclear('NOTHING_TICKED', {});
+};

@@ -1,0 +1,76 @@
+// How a balance between two members is settled: the debtor gets a card to pay with, and the creditor can remind it.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { Card, Form, MenuStep, type WithChildren } from '../../components';
+import { isClosed, useMemberVisit, type Firm } from '../../visit';
+import { moneyFields } from '../joint-actions/summary';
+import { Send } from '../members/send';
+import { TextToCopy } from '../members/text-to-copy';
+import { withoutSign } from '../money/amounts';
+import { AmountToPay, Detail, QrCode } from '../money/payment-details';
+
+export const balanceFields = graphql(
+  `
+    fragment MemberBalanceFields on MemberBalance {
+      enterprise {
+        id
+        name
+      }
+      net {
+        ...MoneyFields
+      }
+      payTo
+      epcCode
+      nextReminderAt
+    }
+  `,
+  [moneyFields],
+);
+
+interface Props {
+  readonly of: ResultOf<typeof balanceFields>;
+}
+
+/** The children say what the amount is for. */
+export function RepayCard({ of: { enterprise, net, payTo, epcCode }, children }: Props & Partial<WithChildren>) {
+  const { t, format } = useMemberVisit();
+  const name = format.name(enterprise);
+  return (
+    <Card title={t('memberDebts.repay', { name })} isFlush>
+      <div class="body payment">
+        <AmountToPay amount={withoutSign(net)} mayCopy />
+        {children}
+        {payTo && <Detail label={t('memberDebts.account')} text={payTo.replace(/[\s()/-]/g, '')} shown={payTo} />}
+        <small>{t('memberDebts.repayHelp', { name, hasAccount: String(Boolean(payTo)) })}</small>
+        {epcCode && <QrCode text={epcCode} />}
+      </div>
+    </Card>
+  );
+}
+
+export function Reminder({ of: { enterprise, net, nextReminderAt }, firm }: Props & { readonly firm: Firm }) {
+  const visit = useMemberVisit();
+  const { t, format, address, linkAs } = visit;
+  const name = format.name(enterprise);
+  const link = address.origin + linkAs(enterprise?.id, 'money');
+  const text = t('memberDebts.chatText', { name, payer: firm.name, amount: format.money(net), link });
+  return (
+    <MenuStep name="remind" row={enterprise?.id} title={t('memberDebts.remind', { name })} button="plain">
+      <Card>
+        {nextReminderAt && <small>{t('memberDebts.remindAgain', { day: format.day(nextReminderAt) })}</small>}
+        {!nextReminderAt && !isClosed(visit) && (
+          <Form
+            mutation="remindDebtor"
+            values={{ enterpriseId: firm.id, debtorId: enterprise?.id }}
+            submit={t('memberDebts.sendReminder')}
+            done={t('memberDebts.reminded', { name })}
+            look="plain"
+          />
+        )}
+        <TextToCopy label={t('memberDebts.chatLabel')} text={text}>
+          <Send to={null} text={text} subject="" />
+        </TextToCopy>
+      </Card>
+    </MenuStep>
+  );
+}
