@@ -95,6 +95,9 @@ const valuesByField: Readonly<Record<string, Given>> = {
   splitShares: {
     figures: `{ enterpriseId: "enterprise_1", happenedAt: ${someDay}, paid: ${someBirr}, rows: [{ enterpriseId: "enterprise_1" }] }`,
   },
+  knownPriceDeal: {
+    figures: `{ item: { name: "Sugar", unit: "kg", unitDecimals: 0 }, minimumQuantity: { value: "1", unit: "kg" }, tiers: [{ from: "0", unitPrice: ${someBirr} }] }`,
+  },
   recordsBilledUntil: { datedAt: someDay },
   similarActions: { kind: 'PURCHASE', happenedAt: someDay, total: someBirr, amount: someBirr },
   tariffDifferences: { tariffId: '"tariff_1"', basis: 'HOUR', member: '"30"', nonMember: '"40"', minimumCharge: '"0"' },

@@ -5,7 +5,7 @@ import { afterTest } from '../../support/harness/story';
 import { Cafes } from '../../support/scenes/cafes';
 import { describeInBrowser, openPhoneLike } from '../browser/browser';
 import { Effort } from '../browser/effort';
-import { paper, signIn, type Page } from '../driver';
+import { answerAsUsual, paper, signIn, type Page } from '../driver';
 import type { HttpPage } from '../driver/http-page';
 import { fill } from '../records/record-form';
 import { read, submit } from '../short-ways/sugar';
@@ -62,15 +62,19 @@ describeInBrowser('The first round with a new supplier', () => {
       .getByLabel('Excel or CSV')
       .setInputFiles({ name: 'prices.csv', mimeType: 'text/csv', buffer: Buffer.from(millPrices) });
     await coordinator.getByRole('button', { name: 'Preview' }).click();
+    await coordinator.locator('#questions').waitFor();
+    await answerAsUsual(coordinator);
+    await coordinator.locator('.pinned button').click();
     await coordinator.getByRole('button', { name: 'Import price list' }).click();
     await fill(coordinator, { 'Yearly limit': '900', 'Freight for one': '0' });
     const button = (await coordinator.getByRole('button', { name: 'Send for approval' }).boundingBox())!;
     expect(button.y + button.height).toBeLessThanOrEqual(800);
     await submit(coordinator, 'Send for approval');
+    await coordinator.waitForURL(/agreement_/);
     await read(treasurer, coordinator.url());
     await submit(treasurer, 'Approve');
-    await read(coordinator, home);
-    await coordinator.getByRole('link', { name: 'North Mill' }).click();
+    await read(coordinator, coordinator.url());
+    await coordinator.getByRole('link', { name: 'Open a round' }).click();
     await fill(coordinator, { 'Pick-up': 'The hall' });
     await submit(coordinator, 'Open NORTH');
 

@@ -86,6 +86,7 @@ export class HttpLocator implements Locator {
   allTextContents = async () => this.found.map(({ textContent }) => textContent);
   getAttribute = async (name: string) => this.requireSingle().getAttribute(name);
   inputValue = async () => this.requireSingle().value;
+  isVisible = async () => this.found.some(isVisible);
   isChecked = async () => this.requireSingle().checked;
 
   /** Without scripts, a page does not change by itself, so there is nothing to wait for. */

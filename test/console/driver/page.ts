@@ -53,6 +53,7 @@ export interface Locator extends Finder {
   /** Fails unless the element is in this state; by default, visible. */
   waitFor(options?: { state?: 'visible' | 'attached' | 'detached' }): Promise<void>;
   count(): Promise<number>;
+  isVisible(): Promise<boolean>;
   innerText(): Promise<string>;
   allInnerTexts(): Promise<string[]>;
   textContent(): Promise<string | null>;

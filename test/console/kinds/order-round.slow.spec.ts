@@ -16,6 +16,7 @@ import {
   tapsOnSlowConnection,
   text,
 } from './order-round.steps';
+import { fill } from '../records/record-form';
 
 let server: SpawnedServer;
 let coordinator: Page;
@@ -67,6 +68,7 @@ test('Officers and members run order rounds in the pages, from the price list to
     await coordinator.getByLabel('Cell B4', { exact: true }).fill('White flour');
     await updatePreview(coordinator);
     await send(coordinator, 'Import price list');
+    await link(coordinator, 'Price list of Seed Union').click();
     expect(await text(coordinator)).toContain('43 articles');
     expect(await text(coordinator)).toMatch(/10%\s+120.00\s+100.00/);
   });
@@ -74,7 +76,7 @@ test('Officers and members run order rounds in the pages, from the price list to
   await step('an approver sees the articles, the corrected row and the file, and approves the terms', async () => {
     await link(coordinator, 'Propose these prices').click();
     const terms = { 'Short code': 'MILL', 'Yearly limit': '50000', 'Freight for one': '30' };
-    for (const [label, value] of Object.entries(terms)) await coordinator.getByLabel(label).fill(value);
+    await fill(coordinator, terms);
     await button(coordinator, 'Send for approval').click();
     expect(await text(coordinator)).toContain('Another officer has to approve them');
     // The corrected row stays in sight when one article of the list that waits is changed.

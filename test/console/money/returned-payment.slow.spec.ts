@@ -83,7 +83,9 @@ test('A payment that the bank returns leaves its bill late', async () => {
     await send(coordinator, 'Approve selected');
     expect(await open(treasurer, `money/items/${await findItemId('DUES')}`)).toContain('20 days overdue');
     expect(await preview()).toContain('Recorded already: Reversal');
-    expect(await open(member, 'money')).toContain('The bank returned the payment');
+    await open(member, 'money');
+    await member.getByText('Account history').first().click();
+    expect(await member.getByRole('main').innerText()).toContain('The bank returned the payment');
     expect(await preview('2026-02-27,Cheque 7,+30.00')).toMatch(
       /Recorded already: Payment received, 30\.00.*Presser 0, returned by the bank/,
     );

@@ -5,7 +5,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { evidence, found } from '../../support/scenes/village';
 import { describeInBrowser, flawsOf, openPhoneLike } from '../browser/browser';
 import { Effort } from '../browser/effort';
-import { signIn, type Page } from '../driver';
+import { choose, signIn, type Page } from '../driver';
 import type { HttpPage } from '../driver/http-page';
 import { fill, rowOf } from '../records/record-form';
 
@@ -98,7 +98,7 @@ describeInBrowser('One of six firms paid for three, and both officers own a firm
   it('With scripts, an officer’s own split shows the shares as members are ticked', async () => {
     const phone = await openPhoneLike(signedIn[0] as HttpPage);
     await phone.goto(`${server.url}/village`);
-    await phone.getByRole('link', { name: 'I paid, split it' }).click();
+    await choose(phone, 'I paid, split it');
     await fill(phone, { 'I paid': '120' });
     await phone.getByRole('checkbox', { name: 'Presser 3' }).check();
     await phone.getByText(/You get back 60\.00/).waitFor();

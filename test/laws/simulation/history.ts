@@ -25,6 +25,7 @@ import { returnedPaymentMoves } from './moves/returned-payments';
 import { round } from './moves/round';
 import { afterBilling } from './moves/round-settling';
 import { knownBuyerMoves, sale } from './moves/sale';
+import { splitAtOnceMoves } from './moves/split-at-once';
 import { splitMoves } from './moves/split';
 import { suggestionMoves } from './moves/suggestion';
 import { unansweredMoves } from './moves/unanswered';
@@ -43,7 +44,7 @@ const businessMoves = mapKeys(mapValues(omit(movesByKind, ['consortium']), inCon
   nameBusinessSubject(kind),
 );
 const commonMoves = { disputes: disputeMoves, payments: paymentMoves, association: associationMoves };
-const memberMoves = { payers: payerMoves, split: splitMoves, suggestion: suggestionMoves };
+const memberMoves = { payers: payerMoves, split: { ...splitMoves, ...splitAtOnceMoves }, suggestion: suggestionMoves };
 const subjects: Readonly<Record<string, Moves>> = {
   ...movesByKind,
   ...businessMoves,

@@ -35,4 +35,8 @@ export const money: Area = {
   ObjectToRecordedAction: by('ConfirmRecordedAction', 'RecordJointAction.upholds'),
   ConfirmRecordedAction: by('ObjectToRecordedAction', 'RecordJointAction.corrects'),
   MarkRepaid: sentAgain(),
+  CheckSplit: sentAgain(),
+  WithdrawSplit: by('SplitExpense'),
+  RefuseSplits: sentAgain(),
+  RemindDebtor: final('It only sends a message.'),
 };

@@ -40,12 +40,17 @@ export const listStates = <State>(world: SimulatedWorld, category: string): Stat
 export const listSplits = (world: SimulatedWorld) =>
   listStates<domain.RecordedAction>(world, 'recordedAction').filter(({ split }) => split);
 
+export const countOfficersChecks = ({ checks = {} }: domain.Checks): number =>
+  Object.values(checks).filter((mayCount) => mayCount).length;
+
 /**
- * A part of a record counts unless its member objects. That of a split counts once its member and another firm agree.
- * No two firms of the simulation have a common delegate.
+ * A part of a record counts unless its member objects. That of a split counts once its member and another firm agree,
+ * and an officer has approved or checked it. No two firms of the simulation have a common delegate.
  */
-export function isCounted({ splitBy, parts }: domain.RecordVersion, { answer }: domain.RecordPart): boolean {
+export function isCounted(record: domain.RecordVersion, { answer }: domain.RecordPart): boolean {
+  const { splitBy, parts, checksNeeded, total } = record;
   if (!splitBy) return answer !== 'OBJECTED';
+  if (total.minor === 0 || (checksNeeded && countOfficersChecks(record) === 0)) return false;
   const hasAuthorRow = parts.some(({ enterpriseId }) => enterpriseId === splitBy);
   return answer === 'CONFIRMED' && (!hasAuthorRow || parts.filter((part) => part.answer === 'CONFIRMED').length > 1);
 }

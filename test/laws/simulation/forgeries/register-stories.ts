@@ -125,6 +125,8 @@ const suggestion = () =>
     'CloseSuggestion',
   );
 
+const reminder = () => playLines(new Story({}), ['SetReminder', { ...member, subjectId: 'sale_1', isDismissed: true }]);
+
 function openedSuggestion() {
   const story = new Story({ rules: { membersMayStart: true } });
   const { log } = playLines(story, ['SuggestJointAction', { ...member, kind: 'FAIR', text: 'the spring fair' }]);
@@ -201,6 +203,7 @@ export const registerStories = {
   joining,
   firms,
   suggestion,
+  reminder,
   openedSuggestion,
   network,
   cluster,

@@ -8,6 +8,7 @@ import { besideThePoint } from './beside-the-point';
 import { deedsAndDebts } from './deeds-and-debts';
 import { enteredAgain } from './entered-again';
 import { everyReader } from './every-reader';
+import { givenUp } from './given-up';
 import { hidingFlattersNobody } from './hiding';
 import { lateMeansLate } from './late';
 import { requireSame, type Law } from './law';
@@ -65,6 +66,7 @@ export const laws: readonly Law[] = [
   anyDay,
   lateImport,
   whoPaid,
+  givenUp,
   membersWord,
   lateMeansLate,
   tasksCanBeDone,

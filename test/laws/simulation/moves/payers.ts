@@ -10,7 +10,7 @@ import { withAnyPayers } from './outlays';
 import { pay } from './payments';
 import { correcting, enterRecord, findVersion, otherSettlement, record, scaleAmounts } from './record';
 import { anyStatement } from './record-statements';
-import { repayments } from './repayments';
+import { givingUp, repayments } from './repayments';
 
 type Settlement = RecordInput['settlement'];
 
@@ -41,7 +41,7 @@ function refund(play: Play, recordId: string): void {
 export const correctPayers = correcting((old, { dice }) => withAnyPayers(old, dice));
 
 export const payerMoves: Moves = {
-  ...onRecords(['OUTSIDE'], repayments),
+  ...onRecords(['OUTSIDE'], { ...repayments, ...givingUp }),
   ...onRecords(['BILLED'], {
     'a payer is refunded': refund,
     'the wrong payer is refunded': (play, recordId) => {

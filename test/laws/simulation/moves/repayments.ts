@@ -39,6 +39,23 @@ function repayOne(play: Play, recordId: string): domain.MemberDebt {
   return debt;
 }
 
+export function giveUp(play: Play, recordId: string, debt: domain.MemberDebt, minor = debt.givenUp + debt.open): void {
+  const repayments = [{ debtorId: debt.debtorId, total: money(debt.repaid, 'ETB'), givenUp: money(minor, 'ETB') }];
+  play.member(domain.MarkRepaid, { recordId, enterpriseId: debt.creditorId, repayments });
+}
+
+function giveUpOne(play: Play, recordId: string): domain.MemberDebt {
+  confirmAll(play, recordId);
+  const debt = play.dice.pick(listOpenMemberDebts(play, recordId));
+  giveUp(play, recordId, debt, Math.ceil(debt.open / play.dice.pick([1, 1, 3])));
+  return debt;
+}
+
+export const givingUp: Detours = {
+  'a debt is given up': giveUpOne,
+  'a debt is given up, and claimed again': (play, recordId) => giveUp(play, recordId, giveUpOne(play, recordId), 0),
+};
+
 export const repayments: Detours = {
   'a repayment is marked, and that is undone': (play, recordId) => mark(play, recordId, repayOne(play, recordId), 0),
   'a member repays': repayOne,

@@ -13,7 +13,7 @@ import { correctPayers } from './payers';
 import { answers, correcting, corrections, record, recordOf, withdrawRecord } from './record';
 import { confirmAll, repayments } from './repayments';
 
-function anySplit({ dice, now, world }: Play, author: EnterpriseId): domain.SplitInput {
+export function anySplit({ dice, now, world }: Play, author: EnterpriseId): domain.SplitInput {
   const rows = dice.most(members.slice(0, 4)).map((enterpriseId) => ({
     enterpriseId,
     ...dice.maybe(dice.pick([{ quantity: '2.5' }, { amount: etb(11) }])),
@@ -40,13 +40,14 @@ function withNumber({ world }: Play, split: domain.SplitInput): domain.SplitInpu
   if (split.corrects) return split;
   const splitNumber = domain.findFreeSplitNumber(split.enterpriseId, (id) => {
     const earlier = listSplits(world).find(({ recordId }) => recordId === id);
+    if (earlier?.current) return domain.isUnanswered(earlier.current, world.now);
     return earlier && earlier.versionCount === 0 && Object.keys(earlier.changes ?? {}).length > 0;
   });
   return { ...split, splitNumber, title: `${split.title} ${splitNumber}` };
 }
 
 /** Sometimes the author is an officer who acts for the firm. @returns the id of the split */
-function sendSplit(play: Play, split: domain.SplitInput): string {
+export function sendSplit(play: Play, split: domain.SplitInput): string {
   const people = [...(play.dice.oneIn(3) ? officers : []), delegateOf(split.enterpriseId)];
   const [proposed] = play.intercept(domain.SplitExpense, split, (sent) =>
     play.send(domain.SplitExpense, withNumber(play, sent), people),

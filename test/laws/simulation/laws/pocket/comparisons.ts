@@ -5,7 +5,7 @@ import { testAssociation } from '@jointly/domain/testing';
 import type { ResultLine } from '@jointly/indicators';
 import { sumAmounts, type RecordedEvent } from '@jointly/kernel';
 import { sumChargedItems, sumPayable } from '../../books';
-import { isCounted } from '../../deeds/records';
+import { countOfficersChecks, isCounted } from '../../deeds/records';
 import { saleOf } from '../../moves/sale-state';
 import { requireSame, requireThat } from '../law';
 import { sumOwedByBuyer } from './money-that-came';
@@ -130,8 +130,10 @@ function calculateRecordedAmounts(pocket: MemberPocket): ResultLine['amounts'] {
   const { record, member } = pocket;
   const part = record?.parts.find(({ enterpriseId }) => enterpriseId === member);
   if (!record || !part?.alone || !isCounted(record, part)) return {};
+  if (countOfficersChecks(record) < (record.checksNeeded ?? 0)) return {};
   const bill = billOf(record, part);
-  const { lost, reduced } = readChanges(pocket);
+  const { lost: writtenOff, reduced } = readChanges(pocket);
+  const lost = writtenOff + pocket.givenUp.unpaid;
   if (record.kind === 'SALE') {
     const income = { incomeAlone: part.alone.minor, incomeTogether: reduced - bill };
     return record.isHard ? income : { softSaved: income.incomeTogether - income.incomeAlone };
@@ -145,7 +147,8 @@ function calculateRecordedAmounts(pocket: MemberPocket): ResultLine['amounts'] {
 
 function checkRecord(pocket: MemberPocket, whole: Pocket): void {
   if (sumOwedByBuyer(whole) > 0) return;
-  const expected = calculateRecordedAmounts(pocket);
+  const ofShare = calculateRecordedAmounts(pocket);
+  const expected = { ...ofShare, costTogether: (ofShare.costTogether ?? 0) + pocket.givenUp.borne };
   for (const name of ['costAlone', 'costTogether', 'subsidy', 'incomeAlone', 'incomeTogether', 'softSaved'] as const)
     requireNear(`The ${name} of ${pocket.name}`, sumAmount(pocket.lines, name), expected[name] ?? 0);
 }

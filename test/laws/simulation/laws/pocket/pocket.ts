@@ -5,9 +5,9 @@ import { sumAmounts, sumMinor, type ActionRef, type EnterpriseId } from '@jointl
 import { isOutlay, listInvoices, listItems, listPostings, type AccountItem } from '../../books';
 import { assetOf } from '../../moves/machine-bookings';
 import { purchaseOf } from '../../moves/purchase-settling';
-import { findVersion } from '../../moves/record';
+import { findVersion, recordOf } from '../../moves/record';
 import type { Play } from '../../play';
-import { sumPaidOutside } from './record';
+import { sumGivenUp, sumPaidOutside } from './record';
 
 /** A called guarantee and an advance on a grant are loans, and a grant is a gift. They pay for nothing by themselves. */
 const isLoanOrGrant = ({ action, against }: { action?: ActionRef; against?: string }): boolean =>
@@ -49,6 +49,7 @@ export function narrowToMember(whole: Pocket, member: EnterpriseId) {
   const prepaid = action.kind === 'bulkPurchase' ? purchaseOf(play, action.id).prepayments.get(member, 0) : 0;
   const reduced = -sumAmounts(postings.filter(({ byDispute }) => byDispute));
   const writtenOff = sumBy(debts, ({ minor, lost }) => (minor > 0 ? lost : 0));
+  const givenUp = sumGivenUp(whole.record ? recordOf(play, action.id) : {}, member);
   return {
     ...whole,
     name: `${member} in ${action.id}`,
@@ -59,7 +60,8 @@ export function narrowToMember(whole: Pocket, member: EnterpriseId) {
     invoices: whole.invoices.filter(({ enterpriseId }) => enterpriseId === member),
     uninvoiced: whole.uninvoiced.filter(({ enterpriseId }) => enterpriseId === member),
     outlays: whole.debts.filter((debt) => debt.whose.party.id === member && isOutlay(debt)),
-    paidOutside: sumPaidOutside(whole.record, member),
+    paidOutside: sumPaidOutside(whole.record, member) + givenUp.borne - givenUp.unpaid,
+    givenUp,
     /** The prepayment that no bill has used, and how much of it was taken off or written off. */
     prepaid,
     forgivenPrepayment: clamp(reduced + writtenOff, 0, prepaid),

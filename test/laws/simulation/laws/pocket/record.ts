@@ -15,6 +15,15 @@ export function sumPaidOutside(record: RecordVersion | undefined, member: string
   return sumBy(parts, (part) => billOf(record, part));
 }
 
+/** What was given up of the member's debts for parts that count (`unpaid`), and of its claims (`borne`). */
+export function sumGivenUp({ current, repayments }: Partial<RecordedAction>, member: string) {
+  const counts = (id: string) => current?.parts.some((part) => part.enterpriseId === id && isCounted(current, part));
+  const debts = listMemberDebts(current, repayments).filter(({ debtorId }) => counts(debtorId));
+  const sumAs = (side: 'debtorId' | 'creditorId') =>
+    sumBy(debts, (debt) => (debt[side] === member ? Math.min(debt.givenUp, debt.share) : 0));
+  return { unpaid: sumAs('debtorId'), borne: sumAs('creditorId') };
+}
+
 /** What outsiders charged by the invoice. A part that does not count is not established. */
 export function sumChargedOutside(record: RecordVersion | undefined): number {
   if (record?.settlement !== 'OUTSIDE') return 0;
@@ -30,7 +39,7 @@ export function checkMemberDebts({ recordId, current, repayments }: RecordedActi
   const { paidBy = [], parts = [] } = current?.settlement === 'OUTSIDE' && current.paidBy?.length ? current : {};
   for (const member of members) {
     const sumAs = (side: 'debtorId' | 'creditorId') =>
-      sumBy(debts, (debt) => (debt[side] === member ? debt.repaid + debt.open + debt.unconfirmed : 0));
+      sumBy(debts, (debt) => (debt[side] === member ? debt.repaid + debt.givenUp + debt.open + debt.unconfirmed : 0));
     const outlay = paidBy.find(({ enterpriseId }) => enterpriseId === member)?.amount.minor ?? 0;
     const share = sumBy(parts, ({ enterpriseId, amount, tax }) =>
       enterpriseId === member ? amount.minor + tax.minor : 0,
