@@ -46,7 +46,7 @@ it('Every object within an entity, a page or a payload has an id, except the typ
     words({
       'Plain values': 'Evidence ExchangeRate FairTerms ForeignCurrency Money Quantity Slot Tier UnitPrice',
       'Parts of an answer':
-        'Appointment SplitCheck HiddenRows ListedMembers PageInfo PriceListNote PriceListQuestion PriceListRemark Query UserError',
+        'Appointment HiddenRows ListedMembers PageInfo PriceListNote PriceListQuestion PriceListRemark Query UserError',
       'Lines of a document that never changes':
         'ArticleChange ArticleSection BatchLine EditedRow FreeLine InvoiceLine MemberInvoiceLine MemberInvoiceTax OfferCharge PutAside SkippedOccurrence SupplyTerms',
       'Records that are only added to': 'CashBookLine GatePrices JournalEntry LogEntry ReadingCorrection StatementLine',

@@ -13,6 +13,7 @@ import {
   findFirmsIn,
   findMissingApprovals,
   findWaitingRecord,
+  isVouchedFor,
   judgeRecordProof,
   listConcernedMembers,
   listDebtChanges,
@@ -65,7 +66,7 @@ function readOwnChange({ association: associationId, stream, data, metadata }: R
   const after = said && readProposedStatement(said);
   const change = { before: record.current, after, currency: association.currency };
   const isAuthor = !record.current || record.current.splitBy === (after?.splitBy ?? data['splitBy']);
-  const isAllowed = after ? association.rules.splitsAtOnce : record.current?.checksNeeded;
+  const isAllowed = (!after || association.rules.splitsAtOnce) && !(record.current && isVouchedFor(record.current));
   const proposal = { by: metadata.actor };
   const people = { proposal, approvedBy: [], actor: metadata.actor };
   return { change, record, ...people, isComplete: isAuthor && Boolean(isAllowed), proof: undefined, association };

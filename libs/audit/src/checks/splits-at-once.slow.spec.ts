@@ -31,7 +31,7 @@ it.each<[string, Forge, string[]]>([
   const story = new SplitStory({ splitsAtOnce: true });
   story.splits({ shopPrice: etb(150) });
   story.confirms(2);
-  story.does(CheckSplit, { version: 1, mayCount: true }, treasurer);
+  for (const mayCount of [true, false]) story.does(CheckSplit, { version: 1, mayCount }, treasurer);
   story.does(WithdrawSplit, { enterpriseId: memberId(1), reason: 'A mistake.' }, delegateOf(memberId(1)));
   forge((type) => story.world.log.findLast((event) => event.type === type)!);
   const { faults } = await verified(exported(entriesOf(story.world.log)));

@@ -10,7 +10,7 @@ function closedStory(): Story {
   return story;
 }
 
-it('A closed association takes only commands about people, signing in, audits and its own end', () => {
+it('A closed association takes only commands about people, signing in, audits, its own end and repayments', () => {
   const { world, stream } = closedStory();
   const known = { association: { stream, revision: 0, state: world.state(stream) } };
   const command = { association: testAssociation, actor: coordinator, now: world.now, data: {} } as never;
@@ -30,7 +30,7 @@ it('A closed association takes only commands about people, signing in, audits an
     `platform GrantRole ConfirmRole RevokeRole AllowErasure ReopenAssociation TakeArchive WithdrawLeavingConsent
     AppointDelegate ConfirmMandate EndMandate identity PrepareSignInSheet ApproveSignInSheet RejectSignInSheet
     GiveOwnSignInCode SendSignInCode RecordSignInCodeFailed PrintSignInLink AddDevice EndJoinLink messages auditPermit finding
-    paymentRecord programKeys feedReader`.split(/\s+/),
+    paymentRecord programKeys feedReader MarkRepaid`.split(/\s+/),
   );
 });
 

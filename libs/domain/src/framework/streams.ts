@@ -42,8 +42,9 @@ export const fundingStream = streamsOfCategory('funding');
 export const auditPermitStream = streamsOfCategory('auditPermit');
 /** The notes on one finding of an audit. */
 export const findingStream = streamsOfCategory('finding');
-/** The reminders that one member has dismissed, under the member's id. */
+/** Whose splits one member refuses, and whom it has reminded, under the member's id. */
 export const partnersStream = streamsOfCategory('partners');
+/** The reminders that one member has dismissed, under the member's id. */
 export const dismissalsStream = streamsOfCategory('dismissals');
 /** What was chosen for the imported lists of one book. */
 export const listChoicesStream = streamsOfCategory('listChoices');

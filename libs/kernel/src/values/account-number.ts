@@ -7,9 +7,13 @@ export function readIban(number: string): string | null {
   return BigInt(digits) % 97n === 1n ? iban : null;
 }
 
+/** Anybody can calculate the check digits for a sentence. Real IBANs have a few letters, and no punctuation. */
+const isPlainIban = (text: string): boolean =>
+  /^[A-Z\d ]+$/i.test(text) && text.replace(/^IBAN|[^A-Z]/gi, '').length <= 10 && readIban(text) !== null;
+
 /**
  * Whether the text is a valid IBAN, or else the 7 to 30 digits of an account or a phone, such as "+251 91 122 3344".
  * Such a text can carry neither a link nor a message.
  */
 export const isAccountOrPhone = (text: string): boolean =>
-  readIban(text) !== null || /^\+?\d{7,30}$/.test(text.replace(/[\s()/-]/g, ''));
+  isPlainIban(text) || /^\+?\d{7,30}$/.test(text.replace(/[\s()/-]/g, ''));

@@ -13,7 +13,7 @@ function listLargeNumbers(schema: TSchema, name = ''): string[] {
 
 /** A share of a surplus has a `weight`, which is an amount only under one of the rules. */
 const counts =
-  /^(\w*(members|votes|version|revision|days|hours|minutes|number)\w*|approvals\w+|released|memberCount|parts|lastOf|electorate|present|abstained|weight|instalments|count|first|epoch)$/i;
+  /^(\w*(members|votes|version|revision|days|hours|minutes|number)\w*|approvals\w+|released|memberCount|parts|lastOf|electorate|present|abstained|weight|instalments|count|first|epoch|keepsTextsOf|checksNeeded)$/i;
 
 test('Every event field for large whole numbers is classified as either money in minor units or a count', () => {
   const names = new Set(allEvents.flatMap(({ schema }) => listLargeNumbers(schema)));

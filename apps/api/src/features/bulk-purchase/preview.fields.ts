@@ -29,6 +29,6 @@ export const knownPriceDeal = defineField('Query', 'knownPriceDeal', {
     const figures: unknown = domainData(knownPriceFiguresSchema, args.figures);
     if (!Value.Check(knownPriceFiguresSchema, figures)) return null;
     const draft = { ...draftCommand(BuyAtKnownPrice, figures, viewer, clock.now()), data: figures };
-    return previewDeal(draft as never, { association: await load<AssociationState>(associationStream(association)) });
+    return previewDeal(draft, { association: await load<AssociationState>(associationStream(association)) });
   },
 });

@@ -35,7 +35,7 @@ import { isNumberOfAnother } from './member-numbers.queries';
 import { enterPerson, hashLogin, login, person, type Login, type PersonData } from './people';
 import { formerTexts } from './texts.fields';
 import { withCodeCorrected } from './correct-code';
-import { openDebtsOfMember } from '../recorded-action/open-debts';
+import { openDebtsOfMember } from '../recorded-action/open-debts.queries';
 
 // Most of these mutations need several commands, since each command is decided on a stream of its own. `allOrNothing`
 // tries all commands before the first one is recorded, so that a refusal leaves nothing behind. An interrupted request
@@ -90,8 +90,8 @@ const erase: MutationHandler = async ({ send, ask, association, keys }, data) =>
   const memberDebts = id.startsWith('enterprise_') ? await ask(openDebtsOfMember, { id }) : [];
   const books = !id.startsWith('person_') && { books: await ask(otherBooks, {}) };
   const outcome = await send(EraseEntry, { ...data, ...books, ...(memberDebts.length > 0 && { memberDebts }) });
-  // An erasure that waives debts waits for its approval. A process destroys the key then.
-  if (memberDebts.length === 0) keys.store.destroy(association, id);
+  // An erasure that waives debts may wait for its approval, also if this request repeats it. A process destroys the key then.
+  if (!data['waivesDebts']) keys.store.destroy(association, id);
   return outcome;
 };
 

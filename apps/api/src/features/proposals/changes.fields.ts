@@ -46,7 +46,7 @@ import { mayDecide, withRightsFor } from './rights';
 import { showRecordChanges } from './record-changes';
 import { withReplacedTexts } from './split-texts';
 import { findInterestedFirms } from './who-may-decide.fields';
-import { debtsAtClosing } from '../recorded-action/open-debts';
+import { debtsAtClosing, nameErasedFirm } from '../recorded-action/open-debts.queries';
 
 const registry = new EventRegistry(allEvents);
 
@@ -89,7 +89,7 @@ async function listOpenChanges(
   // The further figures are empty for proposals to which they don't apply.
   return [
     ...(await recordsBilledBefore(event, models)),
-    ...(await nameArticles(listProposalChanges(event, present), proposal, models)),
+    ...(await nameArticles(nameErasedFirm(listProposalChanges(event, present), event), proposal, models)),
     ...(await reachOfCorrectedPrice(event, models)),
     ...(await refundOfEmpties(event, models)),
     ...(await effectOfRetirement(event, models)),

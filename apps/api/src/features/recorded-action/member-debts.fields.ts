@@ -68,6 +68,7 @@ const balanceShape = defineDocument('MemberBalance', 'What two members owe each 
     `The latest ${openDebtsShown} open debts, and then the latest ${settledDebtsShown} settled ones. \`net\` counts all.`,
   ),
   payTo: optional(Type.String(), 'If `net` is negative: where the other member wants it, by its latest open split.'),
+  earlierPayTo: optional(Type.String(), 'Where it wanted the money before a correction that is not confirmed yet.'),
   epcCode: optional(
     Type.String(),
     'The text of an EPC QR code for that payment. It needs euros and an IBAN in the EEA.',
@@ -137,7 +138,11 @@ function toBalance(enterpriseId: string, debts: readonly Debt[]) {
 }
 
 /** The account is that of the latest open split which the creditor entered itself. */
-async function describeHowToPay({ enterpriseId, net, debts }: ReturnType<typeof toBalance>, models: ReadModels) {
+async function describeHowToPay(
+  debtorId: string,
+  { enterpriseId, net, debts }: ReturnType<typeof toBalance>,
+  models: ReadModels,
+) {
   const ids = debts.flatMap(({ recordedActionId, open }) => (open.minor > 0 ? recordedActionId : []));
   const records = sortBy(await models.recordedActions.recordsById(ids), ['enteredAt']);
   const split = records.findLast(({ splitBy, payTo }) => splitBy === enterpriseId && payTo);
@@ -146,7 +151,12 @@ async function describeHowToPay({ enterpriseId, net, debts }: ReturnType<typeof 
   const [creditor] = await models.directory.enterprisesById([enterpriseId]);
   const account = { number: payTo, holder: models.name(creditor?.name ?? null) ?? '' };
   const reference = oneLine(withOpenedTexts(split, models).title).slice(0, longestReference);
-  return { payTo, ...ifSet({ epcCode: writeEpcCode(account, money(-net.minor, net.currency), reference) }) };
+  const epcCode = writeEpcCode(account, money(-net.minor, net.currency), reference);
+  const confirmed = [...split.earlierVersions, split].findLast(({ parts }) =>
+    parts.some((part) => part.enterpriseId === debtorId && part.answer === 'CONFIRMED'),
+  );
+  const earlierPayTo = models.name(confirmed?.payTo ?? null);
+  return { payTo, ...ifSet({ epcCode }), ...(earlierPayTo && earlierPayTo !== payTo && { earlierPayTo }) };
 }
 
 const forOwnPeople = 'Null unless the viewer acts for it or keeps the books.';
@@ -163,7 +173,7 @@ export const memberBalances = defineField(enterpriseShape, 'memberBalances', {
     const partners = await loadPartners(id, models);
     return mapAsync(Object.entries(byOther), async ([other, debtsWithOther]) => {
       const balance = toBalance(other, debtsWithOther);
-      if (balance.net.minor < 0) return { ...balance, ...(await describeHowToPay(balance, models)) };
+      if (balance.net.minor < 0) return { ...balance, ...(await describeHowToPay(id, balance, models)) };
       return { ...balance, nextReminderAt: findNextReminder(partners, other, models.clock.now()) };
     });
   },

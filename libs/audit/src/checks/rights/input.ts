@@ -16,7 +16,9 @@ class StatedInput {
 
   constructor(private readonly command: LoggedCommand) {
     const { definition, events } = command;
-    this.stored = events.find((event) => storesCommand(event) && event.data['command'] === definition.type)?.data;
+    this.stored = events.find(
+      (event) => event.type === 'SplitEntered' || (storesCommand(event) && event.data['command'] === definition.type),
+    )?.data;
     // A command first ends the proposals that it replaces. Those events name other things than its input does.
     const [endings, mainEvents] = partition(events, ({ type }) => /(TurnedDown|Rejected|Voided|Withdrawn)$/.test(type));
     const isRejection = definition.findProposer !== undefined;

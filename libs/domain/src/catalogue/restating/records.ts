@@ -6,9 +6,11 @@ import {
   readRecordCurrency,
   recordFiguresRefusal,
   RecordJointAction,
+  SplitExpense,
   weighPayers,
   type RecordRow,
   type RecordStatement,
+  type SplitInput,
 } from '../../kinds/recorded-action';
 import { ifExisting, keeps } from './keeping';
 
@@ -68,6 +70,21 @@ export const ofRecords = [
         // Each row keeps the `taxRate` of the earlier row that it is paired with. A correction without tax keeps none.
         rows: data.tax ? pairRows(data.rows, earlier.rows) : [],
       };
+    },
+  }),
+  keeps(SplitExpense, {
+    fields: ['refund', 'showsReceipt', 'rows.*.extra'],
+    findEarlier(state, { data }) {
+      const record = data.corrects ? ifExisting(state) : undefined;
+      const waiting = Object.values(record?.changes ?? {}).find(({ command }) => command === SplitExpense.type);
+      const earlier = (waiting?.said ?? record?.split?.typed) as SplitInput | undefined;
+      if (!earlier) return undefined;
+      // Nobody has chosen to show another receipt, and a row with an amount has no extra.
+      const showsReceipt = earlier.evidence?.sha256 === data.evidence?.sha256 ? earlier.showsReceipt : undefined;
+      const rows = data.rows.map(({ enterpriseId, amount }) =>
+        amount ? undefined : earlier.rows.find((row) => row.enterpriseId === enterpriseId),
+      );
+      return { refund: earlier.refund, showsReceipt, rows };
     },
   }),
 ];

@@ -113,6 +113,11 @@ function toChangedPart(
   const confirmed = earlier?.confirmed;
   const { cost, isBilled } = describeBurden(after, share);
   const isCovered = confirmed && cost <= confirmed.cost && (confirmed.isBilled || !isBilled);
+  // In a member's own correction, the lowest share since the confirmation counts. After 30 and 20, it asks again for 30.
+  if (after.splitBy && confirmed)
+    return isCovered
+      ? { ...part, answer: 'CONFIRMED', confirmed: { cost, isBilled } }
+      : { ...part, answer: 'NONE', confirmed };
   return isCovered ? { ...part, answer: 'CONFIRMED', confirmed } : { ...part, answer: 'NONE' };
 }
 

@@ -1,9 +1,9 @@
 // A member that paid a supplier for others notes what they have repaid it. Such a "mark" states the total so far: after
 // 10 and another 20, it says 30. The money passes outside the books, so nothing is posted, and nobody's reliability
 // changes. A mark can also give up the rest of a debt, which the results then count as the payer's loss.
-import { compact, uniq } from 'es-toolkit';
+import { clamp, compact, uniq } from 'es-toolkit';
 import type { Static } from '@sinclair/typebox';
-import { accept, described, inputRefusal, money, named, optional, type Money } from '@jointly/kernel';
+import { accept, described, inputRefusal, money, named, optional } from '@jointly/kernel';
 import { requiresRole, type MemberLookups } from '../../authority';
 import { requireExisting } from '../../framework/existing';
 import { findFirstRefusal } from '../../framework/first-refusal';
@@ -34,25 +34,36 @@ const markSchema = named(
   }),
 );
 
+type Mark = Static<typeof markSchema>;
+
 /** The marks are absent when the command is only tried, as for `viewerActions`. */
-type Marks = ByEnterprise & { readonly repayments?: readonly Static<typeof markSchema>[] };
+type Marks = ByEnterprise & { readonly repayments?: readonly Mark[] };
 type Rule = ActionRule<RecordedAction, Marks, MemberLookups>;
 
 const listDebts = ({ current, repayments }: RecordedAction) => listMemberDebts(current, repayments);
 
-const changesGivenUp = (givenUp: Money | undefined, debt: typeof noDebt): givenUp is Money =>
-  givenUp !== undefined && givenUp.minor !== debt.givenUp;
+/** What is given up after a mark. Money that arrives after all lowers it for good. */
+function findGivenUp({ total, givenUp }: Mark, debt: typeof noDebt, stated: number): number {
+  if (givenUp) return givenUp.minor;
+  const unpaid = debt.repaid + debt.givenUp + debt.open - total.minor;
+  return total.minor > debt.repaid ? clamp(unpaid, 0, debt.givenUp) : stated;
+}
 
 /** Pairs each mark that changes something with its debt, and with what the sender owes that member. */
 function listNewMarks(record: RecordedAction, { enterpriseId, repayments = [] }: Marks) {
   const debts = listDebts(record);
-  const marks = repayments.map((mark, index) => ({
-    ...mark,
-    field: `repayments.${index}.total`,
-    debt: findMemberDebt(debts, mark.debtorId, enterpriseId),
-    ownDebt: findMemberDebt(debts, enterpriseId, mark.debtorId),
-  }));
-  return marks.filter(({ total, givenUp, debt }) => total.minor !== debt.repaid || changesGivenUp(givenUp, debt));
+  const marks = repayments.map((mark, index) => {
+    const debt = findMemberDebt(debts, mark.debtorId, enterpriseId);
+    const earlier = record.repayments?.find(
+      (pair) => pair.debtorId === mark.debtorId && pair.creditorId === enterpriseId,
+    );
+    const stated = earlier?.givenUp?.minor ?? 0;
+    const givenUp = findGivenUp(mark, debt, stated);
+    const newGivenUp = givenUp === stated ? undefined : money(givenUp, mark.total.currency);
+    const ownDebt = findMemberDebt(debts, enterpriseId, mark.debtorId);
+    return { ...mark, field: `repayments.${index}.total`, debt, ownDebt, newGivenUp };
+  });
+  return marks.filter(({ total, debt, newGivenUp }) => total.minor !== debt.repaid || newGivenUp);
 }
 
 /** Only a member that is or was owed something can mark. Others are not even told that the record exists. */
@@ -91,7 +102,9 @@ const lowersNoOwnDebt: Rule = (record, { association, actor, data }, known) => {
   const gainingIds = listNewMarks(record, data).flatMap(({ debtorId, total, givenUp, debt, ownDebt }) => {
     // A higher mark favours the debtor. A lower one favours the creditor if that has to pay something back.
     if (total.minor > debt.repaid || (givenUp?.minor ?? 0) > debt.givenUp) return [debtorId];
-    return ownDebt.open > 0 ? [data.enterpriseId] : [];
+    // A mark in a split without an approval is only the payer's word, until that member confirms.
+    const isOnlyOwnWord = record.split?.isAtOnce && !record.linkedFirms?.[debtorId];
+    return ownDebt.open > 0 && !isOnlyOwnWord ? [data.enterpriseId] : [];
   });
   const members = Object.values(lookUpMembers(association, gainingIds, known));
   return members.some(({ state }) => everMandated(state, actor)) ? refusal('OWN_MATTER') : undefined;
@@ -107,11 +120,11 @@ export const MarkRepaid = memberRecordCommand({
   rules: [isCreditor, namesEachOnce, fitsDebts, lowersNoOwnDebt],
   decide({ data }, record) {
     const { recordId, enterpriseId, consent } = data;
-    const events = listNewMarks(record, data).flatMap(({ debtorId, total, givenUp, debt }) => {
+    const events = listNewMarks(record, data).flatMap(({ debtorId, total, newGivenUp, debt }) => {
       const mark = { recordId, enterpriseId, consent, debtorId };
-      return compact<RecordedActionEvent | false>([
+      return compact<RecordedActionEvent | false | undefined>([
         total.minor !== debt.repaid && { type: 'RepaymentMarked', data: { ...mark, total } },
-        changesGivenUp(givenUp, debt) && { type: 'DebtGivenUp', data: { ...mark, total: givenUp } },
+        newGivenUp && { type: 'DebtGivenUp', data: { ...mark, total: newGivenUp } },
       ]);
     });
     return accept(...events);

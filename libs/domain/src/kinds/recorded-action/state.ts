@@ -1,7 +1,14 @@
 // The state of a joint action that was entered afterwards: the version that counts, and the one change that may wait
 // for approval. A "split" is such a record that a member entered itself, to share an expense with others.
 import { union, uniqBy } from 'es-toolkit';
-import { parseStreamId, type EnterpriseId, type JsonObject, type PersonId, type RecordedEvent } from '@jointly/kernel';
+import {
+  ifSet,
+  parseStreamId,
+  type EnterpriseId,
+  type JsonObject,
+  type PersonId,
+  type RecordedEvent,
+} from '@jointly/kernel';
 import type { Party } from '../../accounts/events';
 import type { Absent } from '../../framework/existing';
 import { forInertEvents } from '../../framework/collect';
@@ -30,7 +37,14 @@ export interface RecordedAction extends HasChanges {
   /** Who has approved the waiting change so far. */
   readonly approvedBy: readonly PersonId[];
   /** Set if the record began as a split. `requestCount` counts the member's first entry and its corrections. */
-  readonly split?: { readonly by: EnterpriseId; readonly requestCount: number };
+  readonly split?: {
+    readonly by: EnterpriseId;
+    readonly requestCount: number;
+    /** Set if any version needed no approval. */
+    readonly isAtOnce?: true;
+    /** What the author typed for its latest version, without the texts. */
+    readonly typed?: JsonObject;
+  };
   /** For each member that confirmed a split: the other firms in it with which it has a delegate in common. */
   readonly linkedFirms?: LinkedFirms;
 }
@@ -89,7 +103,10 @@ const evolveRecordEvents = evolveByType<RecordedActionState, RecordedActionEvent
   RecordedActionObjectedTo: (record, { data }) => withAnswer(record, data.enterpriseId, 'OBJECTED'),
   RepaymentMarked: (record, { data }) => ({ ...record, repayments: withRepayment(record.repayments, data) }),
   DebtGivenUp: (record, { data }) => ({ ...record, repayments: withRepayment(record.repayments, data, 'givenUp') }),
-  SplitEntered: (record, { data }) => ({ ...record, ...countSplitRequest(record, data.said) }),
+  SplitEntered: (record, { data }) => ({
+    ...record,
+    split: { ...countSplitRequest(record, data.said), isAtOnce: true, typed: data.said },
+  }),
   SplitChecked: ({ current, ...record }, { data, metadata }) => ({
     ...record,
     ...(current && { current: { ...current, checks: { ...current.checks, [metadata.actor]: data.mayCount } } }),
@@ -116,7 +133,13 @@ const recordOfProposal = ({ stream, data }: RecordedEvent) =>
 
 function countSplitRequest({ split }: RecordedAction, said: JsonObject) {
   const by = said['enterpriseId'] as EnterpriseId;
-  return { split: { by, requestCount: (split?.requestCount ?? 0) + 1 } };
+  return { ...split, by, requestCount: (split?.requestCount ?? 0) + 1 };
+}
+
+function followSplit(record: RecordedAction, { type, data }: RecordedEvent): RecordedAction['split'] {
+  const { command, said } = data as { readonly command?: string; readonly said: JsonObject };
+  if (command === 'SplitExpense') return countSplitRequest(record, said);
+  return type === 'ChangeApproved' && record.split && 'paid' in said ? { ...record.split, typed: said } : record.split;
 }
 
 export function evolveRecordedAction(state: RecordedActionState, event: RecordedEvent<RecordedActionEvent>) {
@@ -124,6 +147,5 @@ export function evolveRecordedAction(state: RecordedActionState, event: Recorded
   if (!isAboutChange(event)) return record;
   // A rejected record may be entered again for another cluster.
   const { clusterId } = record.versionCount === 0 ? recordOfProposal(event) : record;
-  const { command, said } = event.data as { readonly command?: string; readonly said: JsonObject };
-  return { ...record, clusterId, approvedBy: [], ...(command === 'SplitExpense' && countSplitRequest(record, said)) };
+  return { ...record, clusterId, approvedBy: [], ...ifSet({ split: followSplit(record, event) }) };
 }

@@ -96,7 +96,7 @@ export const newsOfUndoneRepayments: FindNews = async (member, models) =>
     }));
   });
 
-/** The payer hears of each member's objection once a day at most. A reason with a link is left out. */
+/** The payer hears of each member's objection to a split only once. A reason with a link is left out. */
 export const newsOfObjections: FindNews = async (member, models) =>
   flatMapAsync(await models.recordedActions.splitsBy(member), (record) =>
     flatMapAsync(
@@ -110,9 +110,7 @@ export const newsOfObjections: FindNews = async (member, models) =>
           names: await nameMembers([part.enterpriseId], models),
           wording: isPlainText(reason ?? '') ? reason : null,
         };
-        return [
-          { ...about, ...said, became: 'SPLIT_OBJECTED', version: `${part.enterpriseId} ${localDay(at, 'UTC')}` },
-        ];
+        return [{ ...about, ...said, became: 'SPLIT_OBJECTED', version: part.enterpriseId }];
       },
     ),
   );
@@ -125,10 +123,9 @@ export const newsOfReminders: FindNews = async (member, models) => {
   return flatMapAsync(
     Object.entries(groupBy(debts, ({ creditorId }) => creditorId)),
     async ([creditorId, owed]): Promise<FoundNews[]> => {
-      const version = (await loadPartners(creditorId, models)).remindedAt[member];
-      if (!version || !isRecent(version, models)) return [];
-      // The oldest debt stays the same if newer ones are added, so the reminder does not become other news.
-      const { recordedActionId: subjectId, currency } = orThrow(owed.at(-1), 'a debt');
+      const { at: version, recordId: subjectId } = { ...(await loadPartners(creditorId, models)).reminders[member] };
+      if (!version || !subjectId || !isRecent(version, models)) return [];
+      const { currency } = orThrow(owed[0], 'a debt');
       const amount = {
         amount: formatMoney(
           money(

@@ -24,7 +24,7 @@ export const refuseSplits = mutation(RefuseSplits);
 type Pair = Readonly<Record<'enterpriseId' | 'debtorId', string>>;
 
 /** The debts that stay open after those in the other direction are offset, the latest first. */
-export const listOpenClaims = async ({ enterpriseId, debtorId }: Pair, models: ReadModels) =>
+const listOpenClaims = async ({ enterpriseId, debtorId }: Pair, models: ReadModels) =>
   (await models.recordedActions.debtsOfMember(enterpriseId)).filter(
     (debt) => debt.debtorId === debtorId && debt.creditorId === enterpriseId && debt.open > 0,
   );

@@ -31,9 +31,10 @@ function hasEqualShares({ parts }: Version): boolean {
   return Math.max(...shares) - Math.min(...shares) <= 2;
 }
 
-const pickSharedFigures = (version: Version) => ({
-  ...(hasEqualShares(version) && pick(version, ['total'])),
-  ...(version.showsReceipt && withOwnReceipt(pick(version, ['evidence']))),
+/** Only the present version shows its receipt, so that a correction can hide it again. */
+const pickSharedFigures = (version: Version, isPresent: boolean) => ({
+  ...(hasEqualShares(version) && !version.isRefunded && pick(version, ['total'])),
+  ...(isPresent && version.showsReceipt && withOwnReceipt(pick(version, ['evidence']))),
 });
 
 /**
@@ -47,7 +48,7 @@ export function showSplit(record: Document, visible: Document, own: Own): Docume
   const show = <Shown extends Version>(version: Version, shown: Shown): Shown => {
     if (isOwnSplit) return version.isAsTyped ? { ...shown, ...pickTypedFigures(version, own) } : shown;
     if (!isNamedIn(version, own)) return omit(shown, ['payTo']) as Shown;
-    return version.isAsTyped ? { ...shown, ...pickSharedFigures(version) } : shown;
+    return version.isAsTyped ? { ...shown, ...pickSharedFigures(version, version === record) } : shown;
   };
   const earlierVersions = visible.earlierVersions.map((shown, index) =>
     show(record.earlierVersions[index] ?? shown, shown),

@@ -1,6 +1,6 @@
 // What can follow a split that the others saw at once: officers check it, or its author withdraws it.
 import { Type } from '@sinclair/typebox';
-import { accept, described, inputRefusal, orThrow } from '@jointly/kernel';
+import { accept, described, orThrow } from '@jointly/kernel';
 import { coordinatorsAndTreasurers, type AssociationLookups, type MemberLookups } from '../../../authority';
 import { enterpriseOfCommand, withEnterprise } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
@@ -10,6 +10,7 @@ import { lookUpMembers } from '../approvals';
 import { recordCommand, type RecordRule } from '../record-command';
 import { describeDecision, noOtherChangeWaits } from '../recording';
 import { refusal } from '../refusals';
+import { isVouchedFor } from './counting';
 import { onlyOfficersCorrect } from './limits';
 import { isPayersDelegate } from './rules';
 
@@ -21,7 +22,7 @@ const checkFields = {
 const mayCheck: RecordRule<{ readonly version?: number }, AssociationLookups> = ({ current }, command, known) => {
   const { association, actor, data } = command;
   if (!current?.checksNeeded || !current.splitBy)
-    return inputRefusal('recordId', 'must be a split that nobody approved');
+    return refusal('ALREADY_DECIDED', { status: 'approved', field: 'recordId' });
   const payer = orThrow(lookUpMembers(association, [current.splitBy], known)[current.splitBy], 'the payer');
   if (everMandated(payer.state, actor)) return refusal('OWN_MATTER');
   const isOutdated = data.version !== undefined && data.version !== current.version;
@@ -48,14 +49,16 @@ export const WithdrawSplit = {
   ...recordCommand<MemberLookups, typeof withdrawalFields>({
     type: 'WithdrawSplit',
     description:
-      'A member withdraws its own split that nobody approved. It then owes back what was repaid. One person is enough: it is the member’s own affair.',
+      'A member withdraws its own split that no officer has approved or checked. It then owes back what was repaid. One person is enough: it is the member’s own affair.',
     fields: withdrawalFields,
     lookups: withEnterprise,
     allowed: [isPayersDelegate],
     rules: [
       ({ split }, { data }) => (split?.by === data.enterpriseId ? undefined : noSuch('record', 'recordId')),
       (record, { actor }) =>
-        record.current?.checksNeeded ? noOtherChangeWaits(record, 'WithdrawSplit', actor) : onlyOfficersCorrect(),
+        record.current && !isVouchedFor(record.current)
+          ? noOtherChangeWaits(record, 'WithdrawSplit', actor)
+          : onlyOfficersCorrect(),
     ],
     decide(command, record, known) {
       const { reason, enterpriseId: splitBy } = command.data;

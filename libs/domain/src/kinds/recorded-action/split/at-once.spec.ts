@@ -14,7 +14,9 @@ import {
 } from '../../../testing';
 import * as records from '..';
 
-const [ana, ben, cem] = [memberId(1), memberId(2), memberId(3)];
+const ana = memberId(1);
+const ben = memberId(2);
+const cem = memberId(3);
 const reason = 'It was a mistake.';
 const typesOf = ({ events, refusal }: Answer) => refusal?.code ?? events.map(({ type }) => type);
 
@@ -68,6 +70,7 @@ describe('Under the rule `splitsAtOnce`, a split', () => {
     ['+251 91 122-3344', ['SplitEntered', 'JointActionRecorded']],
     ['DE89 3704 0044 0532 0130 01', ['ChangeProposed']],
     ['0911223344, or pay.example.org', ['ChangeProposed']],
+    ['GO81 pay at www.evil-shop.com now', ['ChangeProposed']],
     ['10.20.30.40', ['ChangeProposed']],
   ])('to be repaid at %s leads to %j', (payTo, types) => {
     expect(typesOf(new AtOnce().splits(payTo ? { payTo } : {}))).toEqual(types);
@@ -85,16 +88,45 @@ describe('Under the rule `splitsAtOnce`, a split', () => {
     expect(story.counted).toEqual(Array(3).fill('no saving'));
   });
 
-  it('is checked by no member and no officer of the payer, and anew after a correction', () => {
+  it('is checked by no member and no officer of the payer, and only as the officer saw it', () => {
     const story = confirmed().owns(coordinator, 1);
     expect([delegateOf(ben), coordinator].map((who) => typesOf(story.checks(who)))).toEqual([
       'NOT_PERMITTED',
       'OWN_MATTER',
     ]);
-    story.checks(treasurer);
-    story.correctsFigures({ shopPrice: etb(900) });
     story.correctsFigures({ paid: etb(90) });
-    expect([story.counted, typesOf(story.checks(treasurer, true, 1))]).toEqual([[], 'FIGURES_CHANGED']);
+    expect(typesOf(story.checks(treasurer, true, 1))).toBe('FIGURES_CHANGED');
+  });
+
+  it('changes only with an officer once it is checked', () => {
+    const story = confirmed();
+    story.checks(treasurer);
+    const withdrawal = story.tries(records.WithdrawSplit, { enterpriseId: ana, reason }, delegateOf(ana));
+    expect([withdrawal, story.correctsFigures({ paid: etb(90) })].map(typesOf)).toEqual([
+      'NOT_PERMITTED',
+      ['ChangeProposed'],
+    ]);
+  });
+
+  it.each([
+    [[90, 120], 'NONE'],
+    [[150, 90], 'CONFIRMED'],
+  ])('whose 120 are corrected to %j then has the answer %s', (amounts, answer) => {
+    const story = confirmed();
+    for (const paid of amounts) story.correctsFigures({ paid: etb(paid) });
+    expect(story.state.current?.parts[1]?.answer).toBe(answer);
+  });
+
+  it('lets its author undo a wrong mark after a withdrawal, unless that member has confirmed', () => {
+    const outcomes = [false, true].map((hasConfirmed) => {
+      const story = new AtOnce();
+      story.splits();
+      if (hasConfirmed) story.confirms(2);
+      story.marks({ total: etb(40) });
+      story.does(records.WithdrawSplit, { enterpriseId: ana, reason }, delegateOf(ana));
+      return typesOf(story.marks({ total: etb(0) }));
+    });
+    expect(outcomes).toEqual([['RepaymentMarked'], 'OWN_MATTER']);
   });
 
   it('asks again only those whose share rose, and everybody if a text has changed', () => {
@@ -164,7 +196,7 @@ it('A debt that was given up is closed, and can be claimed again or repaid after
   const story = confirmed();
   expect(typesOf(story.marks({ total: etb(0), givenUp: etb(41) }))).toBe('ABOVE_MEMBER_DEBT');
   expect(typesOf(story.marks({ total: etb(0), givenUp: etb(40) }))).toEqual(['DebtGivenUp']);
-  story.marks({ total: etb(15) });
+  expect(typesOf(story.marks({ total: etb(15) }))).toEqual(['RepaymentMarked', 'DebtGivenUp']);
   expect(story.debts).toEqual([`${cem} 4000`]);
   story.marks({ total: etb(15), givenUp: etb(0) });
   expect(story.debts).toEqual([`${ben} 2500`, `${cem} 4000`]);
@@ -182,7 +214,7 @@ describe('The shares of a split', () => {
     expect(listShares({ ...boxes, paid: etb(100), rows: withExtra(10_00) })).toEqual([30_00, 40_00, 30_00]);
   });
 
-  it('add up to what was paid less the refund, and no refund raises one by more than an odd cent', () => {
+  it('add up to what was paid less the refund, and no refund raises one by more than an odd cent', async () => {
     const amounts = fc.array(fc.integer({ min: 1, max: 50_000 }), { minLength: 4, maxLength: 4 });
     const property = fc.property(amounts, fc.boolean(), ([rest, extra, tax, refund], hasExtra) => {
       const paid = rest! + extra! + 3;
@@ -193,10 +225,11 @@ describe('The shares of a split', () => {
         ...(hasExtra && { rows: withExtra(extra!) }),
       };
       const kept = Math.max(0, paid - refund!);
-      const [before, after] = [listShares(split), listShares({ ...split, refund: money(paid - kept, 'ETB') })];
+      const before = listShares(split);
+      const after = listShares({ ...split, refund: money(paid - kept, 'ETB') });
       expect([sum(before), sum(after)]).toEqual([paid, kept]);
       expect(after.filter((share, index) => share > before[index]! + 1)).toEqual([]);
     });
-    fc.assert(property, { seed: 143, numRuns: 300 });
+    await fc.assert(property, { seed: 143, numRuns: 300 });
   });
 });

@@ -24,6 +24,7 @@ import { describeVersion } from '../recording';
 import { refusal } from '../refusals';
 import { newRecord, type RecordedActionState } from '../state';
 import { countSplitApprovals, findWaitingRecord } from '../waiting';
+import { isVouchedFor } from './counting';
 import { deriveSplitId, splitFields, type SplitInput } from './entry';
 import { isWelcome } from './partners';
 import { toSplitStatement } from './statement';
@@ -60,10 +61,12 @@ function describeSplitVersion(command: Command<SplitInput>, state: RecordedActio
 const input = objectSchema(splitFields);
 
 /** Free text about where to pay could mislead the others, so an officer reads it first. */
-const needsApproval = (state: RecordedActionState, { data }: Command<SplitInput>, known: MemberLookups): boolean =>
-  !getRules(known.association).splitsAtOnce ||
-  (data.payTo !== undefined && !isAccountOrPhone(data.payTo)) ||
-  (state.status !== 'ABSENT' && Object.keys(state.changes ?? {}).length > 0);
+function needsApproval(state: RecordedActionState, { data }: Command<SplitInput>, known: MemberLookups): boolean {
+  if (!getRules(known.association).splitsAtOnce || (data.payTo !== undefined && !isAccountOrPhone(data.payTo)))
+    return true;
+  if (state.status === 'ABSENT') return false;
+  return !state.current || isVouchedFor(state.current) || Object.keys(state.changes ?? {}).length > 0;
+}
 
 function sendAtOnce(command: Command<SplitInput>, state: RecordedActionState, known: MemberLookups) {
   const { data, actor: by, now: at } = command;

@@ -31,13 +31,16 @@ interface Version<Part> extends Authored, Checks {
 
 export const countChecks = ({ checks = {} }: Checks): number => Object.values(checks).filter(Boolean).length;
 
+/** Whether an officer has approved or checked it. From then on, its author can't change the results alone. */
+export const isVouchedFor = (version: Checks): boolean => !version.checksNeeded || countChecks(version) > 0;
+
 /** Whether officers stand behind the saving, by their approval or their checks. */
 export const hasAllChecks = (version: Checks): boolean => countChecks(version) >= (version.checksNeeded ?? 0);
 
 /** Lists the parts of a record that count in results. Until a split has all its checks, they have no saving. */
 export function listCountedParts<Part extends Answered>(version: Version<Part>, links?: LinkedFirms): Part[] {
   if (hasAllChecks(version)) return listAgreedParts(version, links);
-  if (countChecks(version) === 0) return [];
+  if (!isVouchedFor(version)) return [];
   return listAgreedParts(version, links).map((part) => ({ ...part, alone: undefined, saved: undefined }));
 }
 

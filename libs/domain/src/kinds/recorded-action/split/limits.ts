@@ -11,7 +11,7 @@ import { recordedActionStream } from '../../../framework/streams';
 import type { RecordPart } from '../events';
 import { refusal } from '../refusals';
 import { isWaitingForFirstApproval, type RecordedActionState } from '../state';
-import { countChecks, type Checks } from './counting';
+import { isVouchedFor, type Checks } from './counting';
 import { deriveSplitId, type SplitInput } from './entry';
 
 export type SplitPolicy = Policy<SplitInput, RecordedActionState, MemberLookups>;
@@ -30,7 +30,7 @@ interface Sent extends Checks {
 
 /** Whether neither an officer nor another firm has reacted to a split, and the others are still asked to. */
 export function isUnanswered(version: Sent, now: Instant): boolean {
-  if (!version.checksNeeded || version.isRefunded || countChecks(version) > 0) return false;
+  if (isVouchedFor(version) || version.isRefunded) return false;
   const others = version.parts.filter(({ enterpriseId }) => enterpriseId !== version.splitBy);
   return others.every(({ answer }) => answer === 'NONE') && others.some((part) => now < (part.objectionEndsAt ?? now));
 }

@@ -43,15 +43,15 @@ type PartnerEvent = EventOf<typeof events>;
 
 export interface Partners {
   readonly refusedIds: readonly EnterpriseId[];
-  /** When each debtor was last reminded. */
-  readonly remindedAt: Readonly<Record<string, Instant>>;
+  /** The last reminder to each debtor. */
+  readonly reminders: Readonly<Record<string, { readonly at: Instant; readonly recordId: string }>>;
 }
 
 const daysBetweenReminders = 7;
 
 /** From when the debtor may be reminded again. Undefined if it may be now. */
-export function findNextReminder({ remindedAt }: Partners, debtorId: string, now: Instant): Instant | undefined {
-  const next = remindedAt[debtorId] && daysAfter(remindedAt[debtorId], daysBetweenReminders);
+export function findNextReminder({ reminders }: Partners, debtorId: string, now: Instant): Instant | undefined {
+  const next = reminders[debtorId] && daysAfter(reminders[debtorId].at, daysBetweenReminders);
   return next && now < next ? next : undefined;
 }
 
@@ -113,9 +113,9 @@ export const isWelcome: SplitPolicy = ({ association, data }, state, known) => {
   });
 };
 
-export const partners: Aggregate<Partners, PartnerEvent> = {
+const partners: Aggregate<Partners, PartnerEvent> = {
   category: 'partners',
-  initial: { refusedIds: [], remindedAt: {} },
+  initial: { refusedIds: [], reminders: {} },
   evolve: evolveByType<Partners, PartnerEvent>({
     SplitsRefused: (state, { data: { payerId, isRefused } }) => ({
       ...state,
@@ -123,7 +123,7 @@ export const partners: Aggregate<Partners, PartnerEvent> = {
     }),
     DebtorReminded: (state, { data, recordedAt }) => ({
       ...state,
-      remindedAt: { ...state.remindedAt, [data.debtorId]: recordedAt },
+      reminders: { ...state.reminders, [data.debtorId]: { at: recordedAt, recordId: data.recordId } },
     }),
   }),
   commands: [RefuseSplits, RemindDebtor],
@@ -131,7 +131,7 @@ export const partners: Aggregate<Partners, PartnerEvent> = {
 
 export const partnerKind: Kind = {
   aggregates: [partners],
-  topic: 'PEOPLE',
+  topic: 'OTHER',
   events,
   facts: withoutFacts('SplitsRefused', 'DebtorReminded'),
 };

@@ -1,6 +1,6 @@
 // What members still owe each other. An erasure and a closing must not overlook it.
 import { groupBy, isEqual, sumBy } from 'es-toolkit';
-import { CloseAssociation, keyOfPair, listChanges, refusal, type FieldChange } from '@jointly/domain';
+import { CloseAssociation, EraseEntry, keyOfPair, listChanges, refusal, type FieldChange } from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
 import type { ReadModels } from '@jointly/installation';
 import { money, orThrow, type JsonObject, type RecordedEvent } from '@jointly/kernel';
@@ -25,12 +25,21 @@ export function listOpenMemberDebts(
   return filterAsync(sums, isOwed);
 }
 
-/** For handlers, which show the answer only to those whom the command accepts. */
+/**
+ * The debts that prevent an erasure. For handlers, which show the answer only to those whom the command accepts.
+ * A payer can't make itself the debtor of a member that never confirmed its split, by marking and withdrawing it.
+ */
 export const openDebtsOfMember = defineQuery({
   waitsFor: [recordedActions],
   latest: true,
-  answer: async (_viewer, { id }: { readonly id: string }, models) =>
-    listOpenMemberDebts(await models.recordedActions.debtsOfMember(id), models),
+  async answer(_viewer, { id }: { readonly id: string }, models) {
+    const open = (await models.recordedActions.debtsOfMember(id)).filter((debt) => debt.open > 0);
+    const confirmed = await filterAsync(open, async ({ recordedActionId, debtorId, creditorId }) => {
+      const [record] = await models.recordedActions.recordsById([recordedActionId]);
+      return record?.split?.by !== debtorId || record.linkedFirms?.[creditorId] !== undefined;
+    });
+    return listOpenMemberDebts(confirmed, models);
+  },
 });
 
 /** Refuses to approve an erasure if its debts are no longer those that were proposed to be waived. */
@@ -47,4 +56,11 @@ export async function debtsAtClosing({ data }: RecordedEvent, models: ReadModels
   if (data['command'] !== CloseAssociation.type) return [];
   const memberDebts = await listOpenMemberDebts(await models.recordedActions.openDebts(), models);
   return memberDebts.length > 0 ? listChanges({}, { memberDebts }, {}) : [];
+}
+
+/** Names the firm that an erasure is about. The code of the reason means nothing to its approver. */
+export function nameErasedFirm(changes: FieldChange[], { data }: RecordedEvent): FieldChange[] {
+  if (data['command'] !== EraseEntry.type) return changes;
+  const firm = listChanges({}, { enterpriseId: (data['said'] as JsonObject)['id'] ?? null }, {});
+  return [...firm, ...changes.filter(({ field }) => field !== 'reason')];
 }
