@@ -57,6 +57,7 @@ textarea { inline-size: 100%; padding-block: .5rem }
 .fields > fieldset, .fields.wide > .field:only-of-type { align-self: flex-start }
 .fields > .field > input[name] { inline-size: 100% }
 @supports selector(:has(a)) {
+  .fields > :has([type=date]) { flex-basis: 9.5rem }
   .fields > :has(.error) { flex-basis: 100% }
   /* A warning about a choice appears once something is chosen. */
   .field:has(option[value=""]:checked) + .notice { display: none }

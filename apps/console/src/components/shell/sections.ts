@@ -145,7 +145,7 @@ function areClustersUnused({ who }: MemberVisit, [firstCluster, secondCluster]: 
 const entries: readonly Entry[] = [
   { page: 'home', icon: 'home', group: 'start' },
   { page: 'tasks', icon: 'tasks', group: 'start' },
-  { page: 'actions', icon: 'people', group: 'actions', isFor: (visit) => !isOnlyAuditor(visit) },
+  { page: 'actions', icon: 'switch', group: 'actions', isFor: (visit) => !isOnlyAuditor(visit) },
   { page: 'rounds', icon: 'basket', group: 'actions' },
   { page: 'purchases', icon: 'truck', group: 'actions' },
   { page: 'equipment', icon: 'equipment', group: 'actions' },

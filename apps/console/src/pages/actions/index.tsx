@@ -4,11 +4,11 @@ import { graphql } from '../../api/graphql';
 import type { Page } from '../../page';
 import { folders } from '../../parts/joint-actions/folders';
 import { movedForms } from './moved';
-import { Task, TaskCard } from '../../components';
+import { AddButton, Row, Task, TaskCard } from '../../components';
 import type { PageContent } from '../../frame';
 import { loadRunningNow } from '../../parts/joint-actions/running';
 import { withHeader } from '../../parts/page-content';
-import type { MemberVisit } from '../../visit';
+import { isCoordinator, type MemberVisit } from '../../visit';
 
 const document = graphql(`
   query KindOfAction($id: ID!) {
@@ -22,12 +22,21 @@ const hasFolder = (type: string): type is keyof typeof folders => Object.hasOwn(
 
 const mostListed = 50;
 
+const openingPages = { purchases: 'new', rounds: 'import', sales: 'new', campaigns: 'new', equipment: 'new' };
+
 async function listActions(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo, sections = [] } = visit;
   const kinds = sections.filter(({ page, group, isUnused }) => group === 'actions' && page !== 'actions' && !isUnused);
   return withHeader(
     { title: t('navigation.to.actions'), isNarrow: true },
     <>
+      {isCoordinator(visit) && (
+        <Row>
+          {Object.entries(openingPages).map(([page, form]) => (
+            <AddButton href={linkTo(page, form)}>{t(`actions.start.${page as keyof typeof openingPages}`)}</AddButton>
+          ))}
+        </Row>
+      )}
       {(await loadRunningNow(visit, mostListed)).card}
       <TaskCard title={t('home.byKind')} empty={false}>
         {kinds.map(({ page, icon }) => (

@@ -79,7 +79,7 @@ interface BuyerProps extends Pick<StaffData, 'suppliers'> {
 }
 
 /** The choice of the buyer. Suppliers can buy too, and are listed last. A sole buyer is preselected. */
-export function Buyer({ name, suppliers, chosen }: BuyerProps) {
+function Buyer({ name, suppliers, chosen }: BuyerProps) {
   const { t } = useVisit();
   const activeSuppliers = onlyActive(suppliers?.nodes);
   const [buyers, otherSuppliers] = partition(activeSuppliers, ({ isBuyer }) => Boolean(isBuyer));

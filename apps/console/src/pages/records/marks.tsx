@@ -70,6 +70,7 @@ export function MarkForms({ debt, marksUnconfirmed }: { readonly debt: Debt; rea
       {isAboveZero(givenUp) && (
         <MenuForm
           title={t('memberDebts.claimAgain')}
+          note={t('memberDebts.givenUp', { amount: visit.format.money(givenUp) })}
           mutation="markRepaid"
           values={{ ...values, 'repayments.0.givenUp.amount': '0' }}
         >

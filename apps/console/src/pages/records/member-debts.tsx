@@ -17,8 +17,13 @@ interface Props {
   readonly firm: Firm | undefined;
 }
 
+interface Bound {
+  /** The members that have not confirmed a split without an approval. The payer can always undo their marks. */
+  readonly unboundIds: readonly (string | undefined)[];
+}
+
 /** The children stand below the ticks. */
-export function MemberDebts({ debts, firm, children }: Props & Partial<WithChildren>) {
+export function MemberDebts({ debts, firm, unboundIds, children }: Props & Bound & Partial<WithChildren>) {
   const visit = useMemberVisit();
   const { t } = visit;
   if (debts.length === 0) return null;
@@ -30,7 +35,9 @@ export function MemberDebts({ debts, firm, children }: Props & Partial<WithChild
   ];
   // An officer ticks for their own firm without changing the view.
   const ownFirm = firm ?? visit.firm;
-  const lockedMarks = claims.filter((claim) => isOwedBack(claim, debts, ownFirm));
+  const lockedMarks = claims.filter(
+    (claim) => isOwedBack(claim, debts, ownFirm) && !unboundIds.includes(claim.debtor?.id),
+  );
   // A member learns who has not confirmed only if it typed the shares. It may then mark them, like a coordinator.
   const marksUnconfirmed = firm !== undefined || isCoordinator(visit);
   const toTick = claims.map((debt) => (marksUnconfirmed && !isOpen(debt) ? withUnconfirmed(debt) : debt));
@@ -47,6 +54,10 @@ export function MemberDebts({ debts, firm, children }: Props & Partial<WithChild
       <Repayments
         debts={claims.filter(({ debtor }) => debtor)}
         firm={firm}
+        outcome={countDebts(
+          visit,
+          debts.filter(({ debtor }) => debtor),
+        )}
         menu={(debt) => !lockedMarks.includes(debt) && <MarkForms debt={debt} marksUnconfirmed={marksUnconfirmed} />}
       />
     </>
@@ -100,14 +111,19 @@ function countDebts({ t }: Visit, debts: readonly Debt[]): string {
   return counts || t('memberDebts.settled');
 }
 
-function Repayments({ debts, firm, menu }: Props & { readonly menu: (debt: Debt) => ComponentChildren }) {
+interface RepaymentsProps extends Props {
+  readonly outcome: string;
+  readonly menu: (debt: Debt) => ComponentChildren;
+}
+
+function Repayments({ debts, firm, outcome, menu }: RepaymentsProps) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   return (
     <Table<Debt>
       id="repayments"
       title={t('change.field.repayments')}
-      {...(!debts.some(({ undone }) => undone) && { outcome: countDebts(visit, debts) })}
+      {...(!debts.some(({ undone }) => undone) && { outcome })}
       rows={debts}
       columns={{
         debtor: {

@@ -102,12 +102,14 @@ export function OwnSplit({ record, part }: RecordProps & { readonly part: Part |
   const { t, linkTo } = visit;
   const { id, phase, parts, payTo } = record;
   const form = linkTo('splits', 'new');
+  const refund = record.splitEntry?.refund;
   const isApproved = phase === 'RECORDED';
   return (
     <>
       <Saving record={record} entered={part?.saved ?? null} />
       {/* The officers may have changed the author's own share. */}
       {isApproved && part && part.answer !== 'CONFIRMED' && <OwnPart record={record} part={part} />}
+      {refund && !record.correction && <p>{t('split.refunded', { amount: visit.format.money(refund) })}</p>}
       {payTo && <p>{t('split.ownPayTo', { payTo })}</p>}
       <Table<Part>
         title={t('split.form.shares')}

@@ -57,6 +57,9 @@ export const recordDocument = graphql(
         rejectionReason
         splitEntry {
           happenedAt
+          refund {
+            ...MoneyFields
+          }
         }
         correction {
           enteredAt
@@ -82,7 +85,7 @@ export const recordDocument = graphql(
       }
     }
   `,
-  [shownRecordFields, dueFields, recordRequestFields, actionSavingFields, debtFields],
+  [shownRecordFields, dueFields, recordRequestFields, actionSavingFields, debtFields, moneyFields],
 );
 
 export type ShownRecord = NonNullable<ResultOf<typeof recordDocument>['recordedAction']>;

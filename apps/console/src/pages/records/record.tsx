@@ -72,6 +72,7 @@ async function describeRecord(visit: MemberVisit, record: ShownRecord, firm: Fir
   const bills = await loadBills(visit, record.id);
   const details = { title: visit.t('common.details'), children: <Statement of={record} /> };
   const debts = record.memberDebts ?? [];
+  const unbound = record.checksNeeded ? record.parts.filter(({ hasConfirmedDebt }) => !hasConfirmedDebt) : [];
   const settling = visit.firm && (await loadSettling(visit, visit.firm, debts));
   return (
     <>
@@ -82,7 +83,7 @@ async function describeRecord(visit: MemberVisit, record: ShownRecord, firm: Fir
         </Row>
       )}
       {settling?.repayCards}
-      <MemberDebts debts={debts} firm={firm}>
+      <MemberDebts debts={debts} firm={firm} unboundIds={unbound.map(({ enterprise }) => enterprise?.id)}>
         {Boolean(settling?.reminders.length) && <Row>{settling?.reminders}</Row>}
       </MemberDebts>
       {!firm && <SplitCheck record={record} />}

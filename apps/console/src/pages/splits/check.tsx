@@ -1,7 +1,7 @@
 // `/splits/check`: an officer checks many splits at once. They are between the members already, and count in the results
 // only after this check.
 import { graphql } from '../../api/graphql';
-import { Card, Checkbox, EmptyState, Form } from '../../components';
+import { Card, Checkbox, EmptyState, Form, Notice } from '../../components';
 import type { Check } from '../../forms/define-form';
 import { toForm } from '../../forms/requests';
 import type { Page } from '../../page';
@@ -67,15 +67,17 @@ function Entry({ of: split }: { readonly of: Split }) {
     t('split.check.share', { name: format.name(enterprise), amount: format.exact(add(amount, tax)), answer }),
   );
   const saved = sum(parts.flatMap((part) => part.saved ?? []));
+  const isDoubtful = Boolean(saved && total) && Number(saved?.amount) > Number(total?.amount);
   const missingCount = (split.checksNeeded ?? 1) - (check?.checkers.length ?? 0) - 1;
   return (
     <div class="stack tight">
-      <Checkbox name="ticks" value={`${id} ${check?.version}`} checked>
+      <Checkbox name="ticks" value={`${id} ${check?.version}`} checked={!isDoubtful}>
         <b>{joinWithDots(title, total && format.money(total))}</b>
       </Checkbox>
       <small>{joinWithDots(t('split.check.paidBy', { name: payer }), partyName, format.day(happenedAt))}</small>
       <p>{joinWithDots(...shares)}</p>
       {saved && <p>{t('split.check.saving', { amount: format.money(saved), count: missingCount })}</p>}
+      {isDoubtful && <Notice tone="bad">{t('split.doubts.shopPrice')}</Notice>}
       <p>
         <a href={linkTo('recorded', id)}>{t('common.details')}</a>
         {evidence?.path ? (

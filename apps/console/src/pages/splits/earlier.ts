@@ -11,6 +11,11 @@ const document = graphql(
       recordedAction(id: $id) {
         phase
         splitBy
+        check {
+          checkers {
+            id
+          }
+        }
         splitEntry {
           title
           partyName
@@ -54,7 +59,7 @@ const document = graphql(
 export async function loadOwnSplit(visit: MemberVisit, firm: Firm, id: string) {
   const record = /^recorded_\w{1,60}$/.test(id) ? (await visit.query(document, { id })).recordedAction : null;
   return record?.splitBy === firm.id && record.splitEntry
-    ? { ...record.splitEntry, id, phase: record.phase }
+    ? { ...record.splitEntry, id, phase: record.phase, isUnchecked: record.check?.checkers.length === 0 }
     : undefined;
 }
 export type OwnSplit = NonNullable<Awaited<ReturnType<typeof loadOwnSplit>>>;

@@ -64,7 +64,9 @@ function SplitForm(props: SplitProps) {
   const { t, who, linkAs } = useMemberVisit();
   const { firm, corrected } = props.setting;
   const currency = who.association?.currency ?? '';
-  const isAtOnce = Boolean(who.association?.rules?.splitsAtOnce);
+  const isAtOnce =
+    Boolean(who.association?.rules?.splitsAtOnce) &&
+    (!findReplacedId(props.setting) || Boolean(corrected?.isUnchecked));
   const next = corrected?.phase === 'RECORDED' ? 'split.form.afterCorrection' : 'split.form.next';
   return (
     <MutationForm

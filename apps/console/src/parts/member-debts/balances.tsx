@@ -145,7 +145,7 @@ export async function loadSettling(visit: MemberVisit, firm: Firm, debts: readon
     return ids.includes(firm.id) ? ids : [];
   });
   const { balances } = otherIds.length > 0 ? await loadBalances(visit, firm, false) : { balances: [] };
-  const shown = balances.filter(({ enterprise }) => otherIds.includes(enterprise?.id));
+  const shown = balances.filter(({ enterprise }) => enterprise && otherIds.includes(enterprise.id));
   const isOfSeveral = ({ net }: Balance) => !debts.some(({ open }) => open.amount === withoutSign(net).amount);
   return {
     repayCards: shown

@@ -74,6 +74,7 @@ function ShareQuestion({ record, firm }: Props) {
       ))}
       {splitBy && <SharedReceipt of={record} />}
       {debts.length === 0 && <p>{t('memberDebts.addsNothing', { amount })}</p>}
+      {debts.length === 0 && record.payTo && <p>{t('split.checkAccount', { payTo: record.payTo })}</p>}
       <MutationForm
         mutation="confirmRecordedAction"
         values={values}

@@ -1,7 +1,7 @@
 // How a balance between two members is settled: the debtor gets a card to pay with, and the creditor can remind it.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { Card, Form, MenuStep, type WithChildren } from '../../components';
+import { Card, Form, MenuStep, Notice, type WithChildren } from '../../components';
 import { isClosed, useMemberVisit, type Firm } from '../../visit';
 import { moneyFields } from '../joint-actions/summary';
 import { Send } from '../members/send';
@@ -20,6 +20,7 @@ export const balanceFields = graphql(
         ...MoneyFields
       }
       payTo
+      earlierPayTo
       epcCode
       nextReminderAt
     }
@@ -32,7 +33,10 @@ interface Props {
 }
 
 /** The children say what the amount is for. */
-export function RepayCard({ of: { enterprise, net, payTo, epcCode }, children }: Props & Partial<WithChildren>) {
+export function RepayCard({
+  of: { enterprise, net, payTo, earlierPayTo, epcCode },
+  children,
+}: Props & Partial<WithChildren>) {
   const { t, format } = useMemberVisit();
   const name = format.name(enterprise);
   return (
@@ -40,6 +44,7 @@ export function RepayCard({ of: { enterprise, net, payTo, epcCode }, children }:
       <div class="body payment">
         <AmountToPay amount={withoutSign(net)} mayCopy />
         {children}
+        {earlierPayTo && <Notice tone="bad">{t('memberDebts.accountChanged', { name, earlierPayTo })}</Notice>}
         {payTo && <Detail label={t('memberDebts.account')} text={payTo.replace(/[\s()/-]/g, '')} shown={payTo} />}
         <small>{t('memberDebts.repayHelp', { name, hasAccount: String(Boolean(payTo)) })}</small>
         {epcCode && <QrCode text={epcCode} />}
@@ -51,17 +56,19 @@ export function RepayCard({ of: { enterprise, net, payTo, epcCode }, children }:
 export function Reminder({ of: { enterprise, net, nextReminderAt }, firm }: Props & { readonly firm: Firm }) {
   const visit = useMemberVisit();
   const { t, format, address, linkAs } = visit;
-  const name = format.name(enterprise);
-  const link = address.origin + linkAs(enterprise?.id, 'money');
+  // An erased member has no name, and can't be reached.
+  if (!enterprise?.name) return null;
+  const { id: debtorId, name } = enterprise;
+  const link = address.origin + linkAs(debtorId, 'money');
   const text = t('memberDebts.chatText', { name, payer: firm.name, amount: format.money(net), link });
   return (
-    <MenuStep name="remind" row={enterprise?.id} title={t('memberDebts.remind', { name })} button="plain">
+    <MenuStep name="remind" row={debtorId} title={t('memberDebts.remind', { name })} button="plain">
       <Card>
         {nextReminderAt && <small>{t('memberDebts.remindAgain', { day: format.day(nextReminderAt) })}</small>}
         {!nextReminderAt && !isClosed(visit) && (
           <Form
             mutation="remindDebtor"
-            values={{ enterpriseId: firm.id, debtorId: enterprise?.id }}
+            values={{ enterpriseId: firm.id, debtorId }}
             submit={t('memberDebts.sendReminder')}
             done={t('memberDebts.reminded', { name })}
             look="plain"

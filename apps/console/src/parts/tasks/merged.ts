@@ -64,20 +64,20 @@ function mergeSplitChecks(visit: MemberVisit, tasks: readonly Waiting[]): Merged
 }
 
 /** Of merged tasks, only the first stays among `tasks`. `findEntry` returns the entry that stands for them all. */
-export async function mergeTasks(visit: MemberVisit, all: readonly Waiting[]) {
-  const incomingByBook = groupBy(all.filter(isIncoming), ({ book }) => book?.id ?? '');
-  const billsByBook = groupBy(all.filter(findSuppliersBill), (task) => findSuppliersBill(task)?.book?.id ?? '');
+export async function mergeTasks(visit: MemberVisit, waiting: readonly Waiting[]) {
+  const incomingByBook = groupBy(waiting.filter(isIncoming), ({ book }) => book?.id ?? '');
+  const billsByBook = groupBy(waiting.filter(findSuppliersBill), (task) => findSuppliersBill(task)?.book?.id ?? '');
   const merged = [
     ...(await mapAsync([...incomingByBook], ([book, tasks]) => mergeIncoming(visit, book, tasks))).flat(),
     ...[...billsByBook.values()].flatMap((tasks) => mergeBills(visit, tasks)),
     ...mergeSplitChecks(
       visit,
-      all.filter(({ command }) => command === 'checkSplit'),
+      waiting.filter(({ command }) => command === 'checkSplit'),
     ),
   ];
   const coveredTasks = merged.flatMap(({ tasks }) => tasks.slice(1));
   return {
-    tasks: difference(all, coveredTasks),
+    tasks: difference(waiting, coveredTasks),
     findEntry: (task: Waiting) => merged.find(({ tasks }) => tasks[0] === task)?.entry,
   };
 }

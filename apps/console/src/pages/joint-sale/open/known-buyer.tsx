@@ -96,7 +96,7 @@ export function KnownBuyerFields(opening: Opening) {
       <GoodsFields {...opening}>
         <SupplierField label={t('sale.fields.buyer')} path="knownBuyer.buyerId" {...{ suppliers, chosenId }} />
       </GoodsFields>
-      <FieldRow>
+      <FieldRow areWide>
         <GradePrices {...opening} index={0} />
       </FieldRow>
       <TaxRate {...opening} />

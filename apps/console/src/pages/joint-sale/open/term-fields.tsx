@@ -17,7 +17,7 @@ export function GoodsFields({ earlier, clusters, children }: Opening & WithChild
   return (
     <>
       <Cluster label={t('purchase.open.cluster')} of={clusters} value={earlier?.cluster?.id} />
-      <FieldRow>
+      <FieldRow areWide>
         <Input name="item.name" label={t('purchase.open.item')} value={earlier?.item.name} />
         {children}
       </FieldRow>
