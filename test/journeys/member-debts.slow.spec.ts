@@ -13,7 +13,8 @@ async function setUp() {
   afterTest(() => server.discard());
   const village = await found(server, 'village', 3, ['coordinator', 'treasurer', 'cashier']);
   const { by, members } = village;
-  const [payer, debtor] = [members[0]!, members[1]!];
+  const payer = members[0]!;
+  const debtor = members[1]!;
   await by.coordinator.doesApproved('changeRules', {
     membersMayStart: true,
     splitsAtOnce: true,
@@ -31,7 +32,7 @@ async function setUp() {
 }
 
 test('A debt that is given up is the payer’s loss, and the debtor saves nothing', async () => {
-  const { server, by, recordId, mark } = await setUp();
+  const { server, by, debtor, recordId, mark } = await setUp();
   async function readSavings() {
     await caughtUp(server);
     const figures = 'saved { amount } softSaved { amount }';
@@ -45,6 +46,10 @@ test('A debt that is given up is the payer’s loss, and the debtor saves nothin
   expect(await readSavings()).toEqual(['0.00', '400.00']);
   await mark({ total: birr(0), givenUp: birr(800) });
   expect(await readSavings()).toEqual(['-800.00', '200.00']);
+  const answer = { recordId, enterpriseId: debtor.enterpriseId };
+  await debtor.by.does('objectToRecordedAction', { ...answer, reason: 'I won’t pay.' });
+  expect(await readSavings()).toEqual(['-800.00', '0.00']);
+  await debtor.by.does('confirmRecordedAction', answer);
   await mark({ total: birr(800) });
   expect(await readSavings()).toEqual(['0.00', '400.00']);
 });

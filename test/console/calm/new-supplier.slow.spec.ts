@@ -54,7 +54,8 @@ describeInBrowser('The first round with a new supplier', () => {
     const effort = new Effort();
     const watch = async (name: 'coordinator' | 'treasurer') =>
       effort.watch(name, await openPhoneLike(pages[name] as HttpPage, { viewport: { width: 1280, height: 800 } }));
-    const [coordinator, treasurer] = [await watch('coordinator'), await watch('treasurer')];
+    const coordinator = await watch('coordinator');
+    const treasurer = await watch('treasurer');
 
     await read(coordinator, `${home}/rounds/import`);
     await fill(coordinator, { Supplier: 'North Mill' });

@@ -98,7 +98,7 @@ test('A purchase at a known price, with two officers who are members', async () 
   await step('is done again without its dates and papers', async () => {
     await read(coordinator, address);
     await choose(coordinator, 'Do this again');
-    const values = await Promise.all(['Product', 'At most', 'Date of the price'].map(valueOf));
+    const values = await Promise.all(['Product', 'At most', 'Date of the shop'].map(valueOf));
     expect(values).toEqual(['Sugar', '600', '']);
     expect(await coordinator.locator('[name^=earlierPaper]').count()).toBe(0);
   });

@@ -20,7 +20,7 @@ export async function foundWithTwoOfficers(server: SpawnedServer, name: string, 
 
 export async function fillInSugar(page: Page): Promise<void> {
   await fill(page, { Product: 'Sugar', Unit: 'kg', 'Price per unit': '8', Freight: '40', 'Shop price': '10' });
-  await fill(page, { 'Date of the price': '2025-12-30', 'At least': '100', 'At most': '500', 'Members’ max': '8.80' });
+  await fill(page, { 'Date of the shop': '2025-12-30', 'At least': '100', 'At most': '500', 'Members’ max': '8.80' });
   await fill(page, { 'Tax on goods': '0' });
   await page.getByLabel('Offer or price list').setInputFiles(paper);
   await page.getByLabel('Receipt or quote').setInputFiles(receipt);

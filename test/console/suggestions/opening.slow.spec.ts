@@ -250,7 +250,8 @@ test('Progress counts the splits and suggestions of authors without a role', asy
   const rows = buyers.map(({ enterpriseId }) => ({ enterpriseId }));
   for (const author of [members[2]!, { ...members[0]!, by: by.coordinator }]) {
     const purchaseId = await buy(await suggest('PURCHASE', 'Sugar', author), 'kg');
-    expect((await read(coordinator, home)).includes('Order 50')).toBe(author.by === by.coordinator);
+    const ownHome = `${home}?for=${members[0]!.enterpriseId}`;
+    expect((await read(coordinator, ownHome)).includes('Order 50')).toBe(author.by === by.coordinator);
     const expense = {
       enterpriseId: author.enterpriseId,
       title: 'Boxes',

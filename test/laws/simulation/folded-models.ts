@@ -11,7 +11,7 @@ export class FoldedModels {
 
   add(event: RecordedEvent): void {
     const { stream, revision, type, data } = event;
-    if (type === 'ChangeProposed' && data['command'] === 'SplitExpense')
+    if (type === 'SplitEntered' || (type === 'ChangeProposed' && data['command'] === 'SplitExpense'))
       this.splitEntries.set(parseStreamId(stream).id, data['said']);
     this.folded.set(stream, { stream, revision, state: aggregateOf(stream).evolve(this.load(stream).state, event) });
   }

@@ -22,7 +22,15 @@ import {
   price,
   verifier,
 } from '@jointly/domain/testing';
-import { paper as evidence, SugarStory, supplierId, treasurer, type Answer } from '@jointly/domain/testing';
+import {
+  delegateOf,
+  paper as evidence,
+  SplitStory,
+  SugarStory,
+  supplierId,
+  treasurer,
+  type Answer,
+} from '@jointly/domain/testing';
 
 interface Entry {
   readonly story: Story<string>;
@@ -98,6 +106,13 @@ export const entries: Readonly<Record<string, (field?: string) => Entry>> = {
     story: new AssetStory(),
     input: { price: etb(600), salvage: etb(0), lifeYears: 5, donated: etb(200), supplierId },
   }),
+  SplitExpense() {
+    const story = new SplitStory();
+    const rows = story.boxes.rows.map((row) => ({ ...row, extra: etb(2) }));
+    const input = { ...story.boxes, rows, refund: etb(10), showsReceipt: true };
+    const prepareSecond = ({ events }: Answer) => ({ corrects: parseStreamId(events[0]!.stream).id });
+    return { story, input, actor: delegateOf(memberId(1)), prepareSecond };
+  },
   RecordJointAction(field = '') {
     const story = new RecordStory({ rules: { salesTax: '0.19' } });
     const rows = story.flour.rows.map((row) => ({ ...row, taxRate: '0.1' }));

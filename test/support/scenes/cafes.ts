@@ -128,7 +128,8 @@ export class Cafes {
 
   /** The third café asks who else needs this, and the last one answers with 50 kg. */
   async suggest(text: string, kind = 'PURCHASE'): Promise<string> {
-    const [author, other] = [this.village.members[2]!, this.village.members[5]!];
+    const author = this.village.members[2]!;
+    const other = this.village.members[5]!;
     const question = {
       enterpriseId: author.enterpriseId,
       kind,

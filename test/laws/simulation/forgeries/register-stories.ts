@@ -96,6 +96,13 @@ function joining() {
   );
 }
 
+function waivedDebts() {
+  const memberDebts = [{ debtorId: memberId(1), creditorId: memberId(2), amount: cast.etb(300) }];
+  const erasure = { id: memberId(2), reason: 'NO_LONGER_NEEDED', waivesDebts: true, memberDebts };
+  const leaving: Line[] = [['EndMembership', { enterpriseId: memberId(2) }], 'ApproveEndMembership'];
+  return playLines(new Story(), ...leaving, ...bothWays('EraseEntry', erasure));
+}
+
 function firms() {
   const duplicate = { duplicateId: memberId(2), originalId: memberId(1), personIds: [], enterpriseIds: [] };
   return playLines(
@@ -202,6 +209,7 @@ export const registerStories = {
   people,
   joining,
   firms,
+  waivedDebts,
   suggestion,
   reminder,
   openedSuggestion,

@@ -35,7 +35,7 @@ function check(play: Play, recordId: string, mayCount: boolean, people = play.di
   play.send(domain.CheckSplit, { recordId, version: findUnapproved(play, recordId).version, mayCount }, people);
 }
 
-export function checkByAll(play: Play, recordId: string): void {
+function checkByAll(play: Play, recordId: string): void {
   for (const officer of officers) check(play, recordId, true, [officer]);
 }
 

@@ -9,14 +9,16 @@ import { addUpResultLines } from '../../figures';
 import { members } from '../../founding';
 import { requireSame } from '../law';
 import { isRent, narrowToMember, sumAmount, sumBalance, sumTransfers, type Pocket } from './pocket';
-import { sumChargedOutside } from './record';
+import { sumChargedOutside, sumUncountedLosses } from './record';
+import { recordOf } from '../../moves/record';
 
 /** The right side of the equation, from the books. */
 export function sumUsedUp(pocket: Pocket): number {
   const { debts, advances, uninvoiced } = pocket;
   // Suppliers' bills count below zero on their accounts, and buyers' bills above.
   const billsLessProceeds =
-    sumChargedOutside(pocket.record) -
+    sumChargedOutside(pocket.record) +
+    sumUncountedLosses(pocket.record ? recordOf(pocket.play, pocket.action.id) : {}) -
     sumPayable(debts.filter((debt) => debt.whose.party.kind !== 'MEMBER' || isRent(debt) || isOutlay(debt)));
   const rentToCome = sumBy(uninvoiced, ({ owner, replaces }) =>
     owner ? owner.amount.minor - (replaces?.ownersAmount.minor ?? 0) : 0,

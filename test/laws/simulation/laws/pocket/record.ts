@@ -1,7 +1,13 @@
 // A record that is settled outside these books has no postings. Its statement takes their place in law 1.
 import { sumBy } from 'es-toolkit';
-import { listMemberDebts, type RecordedAction, type RecordPart, type RecordVersion } from '@jointly/domain';
-import { isCounted } from '../../deeds/records';
+import {
+  listConfirmedDebtors,
+  listMemberDebts,
+  type RecordedAction,
+  type RecordPart,
+  type RecordVersion,
+} from '@jointly/domain';
+import { countOfficersChecks, isCounted } from '../../deeds/records';
 import { members } from '../../founding';
 import { requireSame } from '../law';
 
@@ -15,14 +21,27 @@ export function sumPaidOutside(record: RecordVersion | undefined, member: string
   return sumBy(parts, (part) => billOf(record, part));
 }
 
-/** What was given up of the member's debts for parts that count (`unpaid`), and of its claims (`borne`). */
-export function sumGivenUp({ current, repayments }: Partial<RecordedAction>, member: string) {
-  const counts = (id: string) => current?.parts.some((part) => part.enterpriseId === id && isCounted(current, part));
-  const debts = listMemberDebts(current, repayments).filter(({ debtorId }) => counts(debtorId));
-  const sumAs = (side: 'debtorId' | 'creditorId') =>
-    sumBy(debts, (debt) => (debt[side] === member ? Math.min(debt.givenUp, debt.share) : 0));
-  return { unpaid: sumAs('debtorId'), borne: sumAs('creditorId') };
+/**
+ * Lists the shares that were given up, and that are a loss: those that count, and those that were confirmed before an
+ * objection. Officers have to stand behind the record.
+ */
+function listLosses({ current, repayments }: Partial<RecordedAction>) {
+  if (!current || (current.checksNeeded && countOfficersChecks(current) === 0)) return [];
+  return listMemberDebts(current, repayments).flatMap(({ debtorId, creditorId, givenUp, share }) => {
+    const counts = current.parts.some((part) => part.enterpriseId === debtorId && isCounted(current, part));
+    const isLoss = counts || listConfirmedDebtors(current).includes(debtorId);
+    return isLoss ? { debtorId, creditorId, counts, minor: Math.min(givenUp, share) } : [];
+  });
 }
+
+export const sumGivenUp = (record: Partial<RecordedAction>, member: string) => ({
+  unpaid: sumBy(listLosses(record), ({ debtorId, counts, minor }) => (counts && debtorId === member ? minor : 0)),
+  borne: sumBy(listLosses(record), ({ creditorId, minor }) => (creditorId === member ? minor : 0)),
+});
+
+/** What payers have lost on parts that don't count. */
+export const sumUncountedLosses = (record: Partial<RecordedAction>): number =>
+  sumBy(listLosses(record), ({ counts, minor }) => (counts ? 0 : minor));
 
 /** What outsiders charged by the invoice. A part that does not count is not established. */
 export function sumChargedOutside(record: RecordVersion | undefined): number {

@@ -78,7 +78,7 @@ async function listUnasked(id: string, tasksOf: (person: PersonId) => Promise<To
   if (!action) return [];
   const steps = (await dueSteps.answer(reader, { id }, models)).filter(({ command }) => command !== 'enterPayments');
   return flatMapAsync(steps, ({ command, personIds }) =>
-    flatMapAsync(personIds as PersonId[], async (person) => {
+    flatMapAsync(personIds, async (person) => {
       const isAboutStep = (task: ToDo) => (command === 'decide' ? task.command === command : task.subjectId === id);
       return (await tasksOf(person)).some(isAboutStep)
         ? []
