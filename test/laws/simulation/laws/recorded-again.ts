@@ -1,5 +1,6 @@
 // Law 3. No figure moves if a record gets a new title, or is withdrawn and entered again.
 import { union } from 'es-toolkit';
+import { hasAllChecks } from '@jointly/domain';
 import { listSplits } from '../deeds/records';
 import { Dice } from '../dice';
 import { listActions } from '../moves/course';
@@ -14,7 +15,11 @@ export const recordedAgain: Law = {
   async check({ history: { seed }, play }) {
     const plain = play.fork().step('officers catch up, and days pass', catchUp, seed);
     const splitIds = listSplits(plain.world).map(({ recordId }) => recordId);
-    const recordIds = union(listActions(plain, record.kind), splitIds).filter((id) => findVersion(plain, id));
+    // A correction by two officers is an approval, so it lets a split count that still lacked its checks.
+    const recordIds = union(listActions(plain, record.kind), splitIds).filter((id) => {
+      const version = findVersion(plain, id);
+      return version && hasAllChecks(version);
+    });
     if (recordIds.length === 0) return;
     const dice = new Dice(seed);
     const recordId = dice.pick(recordIds);

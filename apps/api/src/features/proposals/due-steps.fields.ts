@@ -14,7 +14,7 @@ import { keepOwnSteps, listDueSteps } from '../joint-actions/next-step';
 import { toDoShape } from '../joint-actions/to-do.queries';
 import { findPaymentStep } from './payment-step';
 import { actionProposals } from './proposal.fields';
-import { whoMayDecide } from './who-may-decide.fields';
+import { isStillAskedFor, whoMayDecide } from './who-may-decide.fields';
 
 /** The most officers that are checked. The rules are run for each of them, and a large association has many. */
 const maxOfficers = 50;
@@ -38,7 +38,8 @@ export const dueSteps = defineField(JointAction, 'dueSteps', {
       personId: officer.person,
       ownSteps: await keepOwnSteps(steps, id, officer, models),
     }));
-    const proposals = await actionProposals.answer(viewer, { id }, models);
+    const waiting = await actionProposals.answer(viewer, { id }, models);
+    const proposals = waiting.filter((proposal) => isStillAskedFor(proposal, models));
     const proposal = proposals.find(({ kind }) => kind !== 'GAIN') ?? proposals[0];
     const deciders = proposal ? idsOf(await whoMayDecide.answer(viewer, proposal, models)) : [];
     const findPeople = (command: string) => {

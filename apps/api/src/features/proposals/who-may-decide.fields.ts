@@ -20,6 +20,7 @@ import { Viewer } from '../../core/rights/viewer';
 import { waitsFor } from './proposal.fields';
 import { addInvolvement, mayDecide, refusalOfStep } from './rights';
 import { defineQuery } from '../../core/queries/query';
+import { isStillReminded } from '../joint-actions/tasks';
 
 /** The most delegates of members who are checked and shown. A large association has thousands. */
 const maxDelegates = 100;
@@ -75,8 +76,12 @@ export const noApprover = defineField(proposalShape, 'noApprover', {
  * Whether the proposal only asks a second person to check a saving, so that no step waits for it. That holds for the
  * gain of a sale or a campaign, and for a machine's baseline. A purchase's baseline differs, since offers wait for it.
  */
-export const holdsNothingUp = ({ kind, assetId }: ProposalDocument): boolean =>
+const holdsNothingUp = ({ kind, assetId }: ProposalDocument): boolean =>
   kind === 'GAIN' || (kind === 'BASELINE' && Boolean(assetId));
+
+/** Nobody is asked for such a check for ever. It stays possible. */
+export const isStillAskedFor = (proposal: ProposalDocument, models: ReadModels): boolean =>
+  !holdsNothingUp(proposal) || isStillReminded(proposal.proposedAt, models);
 
 /** Whether a proposal is dormant: it holds nothing up, and nobody can decide on it at present. */
 export const dormancy = defineQuery({

@@ -1,5 +1,5 @@
 import { mapValues } from 'es-toolkit';
-import { EmptyState, LinkButton, Table } from '../../components';
+import { EmptyState, LinkButton, MenuLink, Table } from '../../components';
 import type { Page } from '../../page';
 import { withHeader } from '../../parts/page-content';
 import { PeriodForm, readPeriod } from '../../parts/pickers/period';
@@ -44,6 +44,9 @@ export const recordList: Page = async (visit) => {
           </LinkButton>
           <LinkButton href={linkTo('recorded', 'import')}>{t('recorded.page.import')}</LinkButton>
         </>
+      )}
+      {mayRecord(visit) && visit.who.association?.rules?.splitsAtOnce && (
+        <MenuLink href={linkTo('splits', 'check')} label={t('step.checkSplit.title')} />
       )}
       {await offerDownload(visit)}
     </>

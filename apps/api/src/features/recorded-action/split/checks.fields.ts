@@ -8,7 +8,7 @@ import { defineField } from '../../../core/fields/define-field';
 import { filterAsync } from '../../../core/queries/filter-async';
 import { loadEnterprise } from '../../../core/queries/states';
 import type { Viewer } from '../../../core/rights/viewer';
-import type { FindTasks } from '../../joint-actions/tasks';
+import { isStillReminded, type FindTasks } from '../../joint-actions/tasks';
 import { recordsShownTo } from '../record.fields';
 
 const mostListed = 50;
@@ -23,14 +23,17 @@ async function listToCheck(viewer: Viewer, models: ReadModels) {
     const { isCoordinatorOrTreasurer } = await viewer.within(id);
     return isCoordinatorOrTreasurer && !everMandated(await loadEnterprise(splitBy, models), viewer.person);
   });
-  return checkable.slice(0, mostListed);
+  return checkable.slice(-mostListed);
 }
 
+/** Nothing waits for a check, so its task lapses. The split stays in `splitsToCheck`. */
 export const findSplitsToCheck: FindTasks = async ({ viewer, models }) =>
-  (await listToCheck(viewer, models)).map(({ id }) => ({ command: 'checkSplit', dueAt: null, subjectId: id }));
+  (await listToCheck(viewer, models))
+    .filter(({ enteredAt }) => isStillReminded(enteredAt, models))
+    .map(({ id }) => ({ command: 'checkSplit', dueAt: null, subjectId: id }));
 
 export const splitsToCheck = defineField('Query', 'splitsToCheck', {
-  description: `The oldest ${mostListed} splits that another member has confirmed, and that wait for the viewer’s \`checkSplit\`.`,
+  description: `The latest ${mostListed} splits that another member has confirmed, and that wait for the viewer’s \`checkSplit\`.`,
   type: [recordedActionShape],
   pageSize: mostListed,
   waitsFor: [recordedActions, directory],
