@@ -9,7 +9,7 @@ const shopPrice = {
   'From quantity (kg)': '0',
   'ETB per kg': '12',
   'Shop or source': 'Merkato',
-  'Date of the shop': '2026-01-04',
+  'Date of the price': '2026-01-04',
 };
 
 async function request(page: Page): Promise<void> {

@@ -68,7 +68,7 @@ test('A bulk purchase goes from its opening to its savings, using only the conso
       'From quantity (kg)': '0',
       'ETB per kg': '100',
       'Shop or source': 'Merkato list',
-      'Date of the shop': '2026-01-04',
+      'Date of the price': '2026-01-04',
     });
     await at(verifier);
     await send(verifier, 'Approve');

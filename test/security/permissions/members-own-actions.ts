@@ -5,7 +5,7 @@ import { markers } from './markers';
 
 /** @param receipt the paper of the split, which the first member has uploaded */
 export async function hideInMembersOwnActions(village: Village, receipt: object) {
-  await village.by.coordinator.doesApproved('changeRules', { membersMayStart: true });
+  await village.by.coordinator.doesApproved('changeRules', { membersMayStart: true, splitsAtOnce: true });
   await suggestSugar(village);
   return { knownPriceId: await buySuggestedRice(village), splitId: await splitExpense(village, receipt) };
 }
@@ -61,7 +61,14 @@ async function splitExpense({ by: { treasurer, coordinator }, members }: Village
     ],
     evidence: receipt,
   };
-  const entered = await author.by.does('splitExpense', split, `recordId ${proposals}`);
+  // Without free text about where to pay, the same split needs no approval, and waits for its check.
+  const atOnce = await author.by.does(
+    'splitExpense',
+    { ...split, payTo: undefined, allowsDuplicate: true },
+    'recordId',
+  );
+  await partner.by.does('confirmRecordedAction', { recordId: atOnce['recordId'], enterpriseId: partner.enterpriseId });
+  const entered = await author.by.does('splitExpense', { ...split, allowsDuplicate: true }, `recordId ${proposals}`);
   const { recordId } = entered;
   for (const officer of [treasurer, coordinator]) await officer.does('decide', verdict(entered));
   await partner.by.does('confirmRecordedAction', { recordId, enterpriseId: partner.enterpriseId });
