@@ -4,6 +4,7 @@ import { millPrices } from '../../support/scenes/mill';
 import { answerAsUsual, confirmColumns, openTask, send } from '../driver';
 import { button, link, quantity } from '../kinds/order-round.steps';
 import { actForFirm, findBrokenLinks, openOffice, textOf } from './office';
+import { fill } from '../records/record-form';
 
 test('A consortium’s chair and treasurer run an order round in its name', async () => {
   let round: string;
@@ -13,15 +14,14 @@ test('A consortium’s chair and treasurer run an order round in its name', asyn
     await chair.goto(`${home}/rounds`);
     await link(chair, 'New order round for Export plc').click();
     await link(chair, 'Import a price list').click();
-    await send(chair, 'Add supplier', { Name: 'Adama Mill' });
-    await chair.getByLabel('Supplier', { exact: true }).selectOption({ label: 'Adama Mill' });
+    await chair.getByLabel('Supplier', { exact: true }).fill('Adama Mill');
     await chair.getByLabel('paste them here').fill(millPrices);
     await button(chair, 'Preview').click();
     await answerAsUsual(chair);
     await confirmColumns(chair);
     await send(chair, 'Import price list');
-    await link(chair, 'Propose these prices').click();
-    await send(chair, 'Send for approval', { 'Short code': 'MILL', 'Yearly limit': '50000', 'Freight for one': '0' });
+    await fill(chair, { 'Short code': 'MILL' });
+    await send(chair, 'Send for approval', { 'Yearly limit': '50000', 'Freight for one': '0' });
     await openTask(treasurer, 'Approve these prices');
     await send(treasurer, 'Approve');
   });

@@ -25,10 +25,10 @@ test('Members buy at a known price from the coordinator’s firm', async () => {
     await buyer.by.does('makeCommitment', { ...order, enterpriseId: buyer.enterpriseId });
   }
 
-  await step('the form asks for a supplier first', async () => {
+  await step('its supplier is typed into the form', async () => {
     await by.coordinator.does('deactivateSupplier', { supplierId, reason: 'It has closed.' });
-    expect(await read(coordinator, `${home}/purchases/new`)).toContain('Who do you buy from?');
-    await send(coordinator, 'Add a supplier', { Supplier: 'Presser 0' });
+    await read(coordinator, `${home}/purchases/new`);
+    await coordinator.getByLabel('Supplier', { exact: true }).fill('Presser 0');
     await fillInSugar(coordinator);
     await send(coordinator, 'Send for approval');
     await approveAndOrder();

@@ -104,9 +104,8 @@ test('A purchase at a known price, with two officers who are members', async () 
   });
 
   await step('is approved by a member’s delegate if the treasurer’s firm is the supplier', async () => {
-    await send(coordinator, 'Add a supplier', { Supplier: 'Presser 1 Ltd' });
     expect(await read(coordinator, coordinator.url())).toContain('filled in from “Sugar”');
-    await send(coordinator, 'Send for approval', { Product: 'Oil' });
+    await send(coordinator, 'Send for approval', { Product: 'Oil', Supplier: 'Presser 1 Ltd' });
     expect(await read(treasurer, coordinator.url())).not.toContain('Let members order');
     expect(await read(delegate, coordinator.url())).toMatch(/Member that sells these goods\s*Presser 1/);
     expect(await delegate.locator('a.paper').count()).toBe(1);

@@ -101,7 +101,9 @@ test('Home shows the deal, passes the quantity on, and then shows the order', as
   const [treasurer] = await signIn(server, village, [village.by.treasurer]);
   await read(treasurer, coordinator.url());
   await submit(treasurer, 'Approve');
-  expect(await read(member, home)).toMatch(/Sugar from \w[^]*Shop price\D*10\.00[^]*if the orders reach 100/);
+  expect(await read(member, home)).toMatch(/Sugar from \w[^]*Shop price\D*10\.00/);
+  await member.getByText('What you agree to').click();
+  expect(await member.getByRole('main').innerText()).toContain('if the orders reach 100');
   await member.getByRole('link', { name: 'Change the quantity' }).click();
   await submit(member, 'Order 30');
   expect(await read(member, home)).toMatch(/Sugar\s+You ordered 30\skg/);

@@ -79,6 +79,8 @@ export interface JointSaleDocument extends ListedDocumentOf<typeof jointSaleShap
   readonly deliveryCorrectedAt?: Instant;
   /** When the last weighing sheet was confirmed. */
   readonly weighingClosedAt?: Instant;
+  /** When the traders' prices were last rejected. */
+  readonly pricesRejectedAt?: Instant;
 }
 
 const offer = defineDocument('SaleOffer', 'A buyer’s price list.', {

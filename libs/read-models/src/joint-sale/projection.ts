@@ -35,6 +35,7 @@ interface Extras {
   readonly termsCorrectedAt?: Instant;
   readonly deliveryCorrectedAt?: Instant;
   readonly weighingClosedAt?: Instant;
+  readonly pricesRejectedAt?: Instant;
   readonly rejectionReason?: SaleDetails['rejectionReason'];
   /** The evidence. The key is the buyer's id for an offer, the date for gate prices, and the lot's id for a result. */
   readonly papers: Readonly<Record<string, SaleDetails['offers'][number]['evidence']>>;
@@ -53,7 +54,7 @@ type Tables = Writers<typeof tables>;
 /** The read model of joint sales: as lists show them, in full, and each member's own part. */
 export const jointSales = defineProjection({
   name: 'joint-sales',
-  foldVersion: 10,
+  foldVersion: 11,
   categories: [jointSale.category],
   aggregates: [jointSale],
   tables,
@@ -92,12 +93,13 @@ function storePart(event: Recorded<JointSaleEvent>, { parts }: Tables, sale: Sal
   parts.putLazily(key, () => ({ ...toPart(sale, enterpriseId), since, ...ifSet({ correctedDelivery }) }));
 }
 
-/** If the event is a change that members are told of, this returns its time in the field for that kind of change. */
+/** If the event is a change that people are told of, this returns its time in the field for that kind of change. */
 function findTimeOfChange({ type, data, occurredAt }: Recorded<JointSaleEvent>, before: Sale, sale: Sale) {
   // An event that moves the deadline lists the members that are asked to agree.
   if ('askedIds' in data) return { movedAt: occurredAt };
   if (type === 'SaleDelivered' && data.corrects !== undefined) return { deliveryCorrectedAt: occurredAt };
   if (type === 'SaleWeighingClosed') return { weighingClosedAt: occurredAt };
+  if (sale.priceCheck?.isRejected && !before.priceCheck?.isRejected) return { pricesRejectedAt: occurredAt };
   // The other changes matter only once a member has promised goods.
   if (sale.promises.isEmpty()) return {};
   if (type === 'SaleOfferRecorded' && sale.knownBuyer && !sale.contract) return { termsCorrectedAt: occurredAt };

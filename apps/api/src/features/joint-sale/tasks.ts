@@ -5,7 +5,13 @@ import { flatMapAsync } from 'es-toolkit';
 import { reachOfOffices } from '../../core/rights/offices';
 import type { CommandTarget } from '../joint-actions/kind';
 import { findNextSteps } from '../joint-actions/next-step';
-import { askToAnswer, type FindTasks, type PossibleTask, type TaskSearch } from '../joint-actions/tasks';
+import {
+  askToAnswer,
+  isStillReminded,
+  type FindTasks,
+  type PossibleTask,
+  type TaskSearch,
+} from '../joint-actions/tasks';
 import { partsOfSale } from './sale.fields';
 
 export const saleCommands: CommandTarget = {
@@ -31,6 +37,7 @@ export const findSaleTasks: FindTasks = async (search) => {
   const salesInReach = entries.filter(({ id }) => isInReach(id));
   const priceTasks = salesInReach
     .filter(({ promisesDueAt, gainProof, phase }) => promisesDueAt && gainProof === 'REJECTED' && phase !== 'CANCELLED')
+    .filter(({ pricesRejectedAt }) => pricesRejectedAt && isStillReminded(pricesRejectedAt, models))
     .map(({ id }) => ({ definition: NoteGatePrices, input: { saleId: id }, subjectId: id }));
   return [...promiseTasks, ...dateTasks, ...priceTasks, ...(await findNextSteps(salesInReach, search))];
 };
