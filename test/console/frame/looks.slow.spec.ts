@@ -102,7 +102,7 @@ describeInBrowser('The console', () => {
       () => page.goto(`${server.url}/village`).then(() => toDo.count()),
       (count) => count > 0,
     );
-    await toDo.click();
+    await toDo.first().click();
     await page.getByRole('button', { name: 'Approve', exact: true }).click();
     await page.getByRole('heading', { name: 'Credited to you so far' }).waitFor();
     expect(await page.locator('.figure b').first().innerText()).toBe('600.00');

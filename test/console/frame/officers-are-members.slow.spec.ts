@@ -110,8 +110,8 @@ test('Officers whose firms are members approve their own dues with a receipt, an
     ]);
     await coordinator.doesApproved('changeRules', { awardApprovals: 2, directAwardLimit: birr(500) });
     expect(await notesAt(hisPage, 'purchases/new')).toEqual([
-      expect.stringContaining('Buying from Presser 1'),
       expect.stringMatching(/Above .*500.*too few officers/),
+      expect.stringContaining('Buying from Presser 1'),
     ]);
     const rows = `[{ enterpriseId: "${other!.enterpriseId}", amount: { amount: "600", currency: "ETB" } }]`;
     const record = `figures: { kind: PURCHASE, happenedAt: "2026-01-04", rows: ${rows} }, settlement: BILLED`;

@@ -71,6 +71,7 @@ test('Members pool money for a campaign and for a machine, using only the consol
 
   await step('members buy a machine together and pay by its meter, and officers see its use and income', async () => {
     await coordinator.goto(`${server.url}/village/equipment/new`);
+    await coordinator.getByText('Fees, meter, owner').click();
     await coordinator.getByText('More: type and meter').click();
     await send(coordinator, 'Add equipment', { Name: 'Seed cleaner', 'Unit of its meter': 'kg' });
     const machine = coordinator.url();

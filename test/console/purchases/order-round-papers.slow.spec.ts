@@ -75,7 +75,9 @@ test('A treasurer bills an order round’s deposits, freight, discounts and late
     await receiver.getByLabel('This replaces').check();
     await send(receiver, 'Record empties', { Quantity: '8' });
     expect(await billed(url, 'Bill the differences')).toEqual(['27.40', '14.70']);
-    expect(await textAt(ama, `${server.url}/dairy/money`)).toContain('DAIRY-1, Credit note 000003');
+    await ama.goto(`${server.url}/dairy/money`);
+    await ama.getByText('Account history').first().click();
+    expect(await ama.getByRole('main').innerText()).toContain('DAIRY-1, Credit note 000003');
     expect(await textAt(biller, `${server.url}/dairy/rounds/${priceListId}`)).toContain('plus 0.25 deposit');
   });
 

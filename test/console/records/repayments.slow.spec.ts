@@ -65,7 +65,7 @@ test('Members repay the one who paid', async () => {
   await step('one form settles several members and records, and debts in both directions', async () => {
     await confirm(await record('Tape', 1, 36), 0);
     await confirm(await record('Labels', 0, 15), 1);
-    expect(await read(debtor, '/money')).toContain('You owe Presser 0 23.00.');
+    expect(await read(debtor, '/money')).toContain('You owe Presser 0 23.00');
     await read(payer, '/money');
     await payer.getByLabel(/Presser 1 paid me\D+23.00/).check();
     await payer.getByLabel(/Presser 2 paid me\D+30.00/).check();
@@ -168,14 +168,14 @@ test('Members repay the one who paid', async () => {
     await treasurer.does('decide', verdict(recordedAction));
     await confirm(recordId, 1);
     for (const path of ['/money', `/recorded/${recordId}`])
-      expect(await read(debtor, path)).toContain('You owe Presser 0 4.00. Pay Presser 0 at: <b>0911');
+      expect(await read(debtor, path)).toMatch(/You owe Presser 0 4\.00.*Account or phone <b>0911/);
     const raised = { ...split, corrects: recordId, paid: birr(15), rows: recordRows(village, 1, 1, 1) };
     await treasurer.does('decide', verdict(await by.does('splitExpense', raised, proposals)));
     expect(await read(debtor, '')).toMatch(/you owe Presser 0 1.00 more. Confirm 1.00.*You owe other members 4.00/);
     await confirm(recordId, 1);
     const objection = { recordId, enterpriseId: member(1).enterpriseId, reason: 'No.' };
     await member(1).by.does('objectToRecordedAction', objection);
-    expect(await read(debtor, '/money')).toContain('You owe Presser 0 5.00.');
+    expect(await read(debtor, '/money')).toContain('You owe Presser 0 5.00');
     await read(payer, `/recorded/${recordId}`);
   });
 

@@ -121,7 +121,7 @@ describeInBrowser('A member who is invited', () => {
         'Sell Cocoa to Seed Union: 3.00 ETB per kg. Traders pay 2.00 ETB.',
       );
       for (const words of ['The supplier is Seed Union.', 'The target is 900.00 ETB.'])
-        expect(plain(await read(members[0]!, home))).toContain(words);
+        expect(plain(await read(members[0]!, `${home}/tasks`))).toContain(words);
       for (const phone of phones) {
         await read(phone, `${home}/sales/${sales}`);
         await expectOnFirstScreen(phone, '#deal .saving', '[name="promised.0.quantity.value"]', '.checkout .primary');

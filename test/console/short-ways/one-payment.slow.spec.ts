@@ -21,6 +21,7 @@ const read = async (page: { getByRole(role: 'main'): { innerText(): Promise<stri
 /** Reads the code from a picture of the screen, with a decoder that shares nothing with the encoder. */
 async function scan(phone: Page) {
   const code = phone.locator('.payment details svg');
+  if (!(await code.isVisible())) await phone.getByText('Pay by QR code').click();
   await code.evaluate((element) => element.scrollIntoView({ block: 'center' }));
   const picture = await code.screenshot({ scale: 'css' });
   const { pixels, width, height } = await phone.evaluate(

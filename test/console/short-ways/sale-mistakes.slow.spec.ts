@@ -42,7 +42,8 @@ test('Officers mend each step of a sale to a known buyer, and do the sale again'
 
   await step('it is opened for a new buyer and two grades', async () => {
     await coordinator.goto(`${server.url}/village/sales/new`);
-    await send(coordinator, 'Add buyer', { Name: 'Exporter' });
+    await coordinator.getByLabel('Buyer', { exact: true }).first().fill('Exporter');
+    await coordinator.getByText('Grades, lots, advance').click();
     await fill(coordinator, { Product: 'Cocoa', Target: '600', Unit: 'kg', 'Buyer pays': '10', 'Traders pay': '8' });
     await coordinator.getByText('Several grades').click();
     await fill(coordinator.getByRole('group', { name: 'Another grade' }).first(), {
@@ -158,15 +159,14 @@ test('Officers mend each step of a sale to a known buyer, and do the sale again'
   });
 });
 
-test('A new sale is refused until its buyer is chosen', async () => {
+test('A new sale can’t be sent until its buyer is named', async () => {
   const { server, village } = await start();
   const [page] = await signIn(server, village, [village.by.coordinator]);
   await page.goto(`${server.url}/village/sales/new`);
   await fill(page, { Product: 'Cocoa', Target: '600', Unit: 'kg', 'Buyer pays': '10', 'Traders pay': '8' });
   await fill(page, { 'Last day for promises': '2026-01-08', 'Last day for deliveries': '2026-01-20' });
   await page.getByLabel('Paper with the buyer’s').setInputFiles(paper);
-  await page.getByRole('button', { name: 'Create sale' }).click();
-  expect(await page.locator('#why').innerText()).toContain('Choose the buyer');
+  await expect(page.getByRole('button', { name: 'Create sale' }).click()).rejects.toThrow('name="supplierName"');
 });
 
 test('The manual’s example sells to a known buyer by API', async () => {

@@ -48,7 +48,7 @@ describeInBrowser('A member asks who else needs sugar', () => {
     expect(await read(pages[0], home)).toMatch(/Order 50\skg, at most \D*440\.00/);
     expect(await flawsOf(pages[0])).toEqual([]);
     const invitation = await read(member, home);
-    expect(invitation).toMatch(/never pay more than 8\.80[^]*Order 30\skg, at most \D*264\.00/);
+    expect(invitation).toMatch(/at most 8\.80[^]*Order 30\skg, at most \D*264\.00/);
     expect(invitation.match(/Sugar( from)?/g)).toEqual(['Sugar', 'Sugar from']);
     await submit(member, 'Order 30');
     expect(await read(member, home)).toMatch(/Sugar\s+You ordered 30\skg/);

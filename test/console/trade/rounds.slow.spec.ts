@@ -79,6 +79,7 @@ describeInBrowser('Rounds with a farm and a wholesaler', () => {
       await open(officer, `rounds/${priceListId}/propose`);
       await officer.locator('[name^="terms.ceiling"]:visible').fill('1000');
       await officer.locator('[name^="terms.freight"]:visible').first().fill('0');
+      await officer.getByText('Short code, minimum order').click();
       await officer.getByLabel('Association’s fee').fill('10');
       await officer.locator('input[type=file]').first().setInputFiles(paper);
       await submit(officer, 'Send for approval');

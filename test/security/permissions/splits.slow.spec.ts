@@ -122,7 +122,8 @@ test('A split shows each person only what they need, and counts only once it is 
   await step('loses its texts with its author, and passes the audit', async () => {
     const proposalId = (await send({ title: 'Left waiting' }))['proposals'][0].id;
     await coordinator.doesApproved('endMembership', { enterpriseId, reason: 'Closed.' });
-    await coordinator.does('eraseEntry', { id: enterpriseId, reason: 'NO_LONGER_NEEDED' });
+    await coordinator.doesApproved('eraseEntry', { id: enterpriseId, reason: 'NO_LONGER_NEEDED', waivesDebts: true });
+    await caughtUp(server);
     await treasurer.does('decide', { decisions: [{ proposalId, verdict: 'AGAINST', reason: 'It has left.' }] });
     const about = { id: recordId, actionId: recordId, purchaseId: recordId, partyId: enterpriseId, enterpriseId };
     const ids = [recordId, entered['proposals'][0].id];

@@ -182,6 +182,7 @@ describe('A form says beforehand that it can need a third person', () => {
 const reasonsForSilence = {
   'The test above gives the reason': 'NoteGatePrices ProposeDisputeOutcome ReportCampaignSales',
   'The query `recordThirdPerson` warns of it': 'RecordJointAction WithdrawRecordedAction',
+  'Its form says who has to agree, and no third person stands in': 'EraseEntry',
   'It is a member’s own answer': 'ChangeBooking RecordPhoneOrder',
   'It only proves a saving': 'CorrectPriceAlone DeclareBaseline DeclareHireBaseline',
   'It posts to no member’s account': `EnterExpense EnterIncome EnterIncomeOrExpense EnterTransfer RecordAcquisition

@@ -4,11 +4,11 @@ import { graphql } from '../../api/graphql';
 import type { Page } from '../../page';
 import { folders } from '../../parts/joint-actions/folders';
 import { movedForms } from './moved';
-import { AddButton, Row, Task, TaskCard } from '../../components';
+import { AddButton, FinishedStage, Row, Task, TaskCard } from '../../components';
 import type { PageContent } from '../../frame';
 import { loadRunningNow } from '../../parts/joint-actions/running';
 import { withHeader } from '../../parts/page-content';
-import { isCoordinator, type MemberVisit } from '../../visit';
+import { isClosed, isCoordinator, type MemberVisit } from '../../visit';
 
 const document = graphql(`
   query KindOfAction($id: ID!) {
@@ -30,12 +30,14 @@ async function listActions(visit: MemberVisit): Promise<PageContent> {
   return withHeader(
     { title: t('navigation.to.actions'), isNarrow: true },
     <>
-      {isCoordinator(visit) && (
-        <Row>
-          {Object.entries(openingPages).map(([page, form]) => (
-            <AddButton href={linkTo(page, form)}>{t(`actions.start.${page as keyof typeof openingPages}`)}</AddButton>
-          ))}
-        </Row>
+      {isCoordinator(visit) && !isClosed(visit) && (
+        <FinishedStage title={t('actions.start.title')} outcome="">
+          <Row>
+            {Object.entries(openingPages).map(([page, form]) => (
+              <AddButton href={linkTo(page, form)}>{t(`actions.start.${page as keyof typeof openingPages}`)}</AddButton>
+            ))}
+          </Row>
+        </FinishedStage>
       )}
       {(await loadRunningNow(visit, mostListed)).card}
       <TaskCard title={t('home.byKind')} empty={false}>
