@@ -110,11 +110,11 @@ test('A member of a large group splits an expense without scripts, and mends its
     expect(await read(sharer)).toMatch(/you owe Presser 0 80\.00/);
   });
 
-  await step('a member objects from Home, and only officers read why', async () => {
+  await step('a member objects from Home, and the payer and the officers read why', async () => {
     await send(sharer, 'Object', { 'What is wrong?': 'I took none' });
     expect(await read(sharer, address)).toContain('does not count unless you confirm');
     expect(await read(sharer)).not.toMatch(/Mill 12|130\.00/);
-    expect(await read(payer, address)).not.toContain('I took none');
+    expect(await read(payer, address)).toContain('I took none');
     expect(await read(treasurer, address.split('?')[0])).toContain('I took none');
     expect(await treasurer.locator('[name=upholds]').count()).toBe(0);
     await choose(treasurer, 'Correct');

@@ -42,7 +42,7 @@ test('Officers mend each step of a sale to a known buyer, and do the sale again'
 
   await step('it is opened for a new buyer and two grades', async () => {
     await coordinator.goto(`${server.url}/village/sales/new`);
-    await coordinator.getByLabel('Buyer', { exact: true }).first().fill('Exporter');
+    await coordinator.locator('[name=supplierName]').fill('Exporter');
     await coordinator.getByText('Grades, lots, advance').click();
     await fill(coordinator, { Product: 'Cocoa', Target: '600', Unit: 'kg', 'Buyer pays': '10', 'Traders pay': '8' });
     await coordinator.getByText('Several grades').click();

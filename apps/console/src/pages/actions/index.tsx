@@ -4,7 +4,7 @@ import { graphql } from '../../api/graphql';
 import type { Page } from '../../page';
 import { folders } from '../../parts/joint-actions/folders';
 import { movedForms } from './moved';
-import { AddButton, FinishedStage, Row, Task, TaskCard } from '../../components';
+import { MenuLink, Task, TaskCard } from '../../components';
 import type { PageContent } from '../../frame';
 import { loadRunningNow } from '../../parts/joint-actions/running';
 import { withHeader } from '../../parts/page-content';
@@ -30,15 +30,11 @@ async function listActions(visit: MemberVisit): Promise<PageContent> {
   return withHeader(
     { title: t('navigation.to.actions'), isNarrow: true },
     <>
-      {isCoordinator(visit) && !isClosed(visit) && (
-        <FinishedStage title={t('actions.start.title')} outcome="">
-          <Row>
-            {Object.entries(openingPages).map(([page, form]) => (
-              <AddButton href={linkTo(page, form)}>{t(`actions.start.${page as keyof typeof openingPages}`)}</AddButton>
-            ))}
-          </Row>
-        </FinishedStage>
-      )}
+      {isCoordinator(visit) &&
+        !isClosed(visit) &&
+        Object.entries(openingPages).map(([page, form]) => (
+          <MenuLink href={linkTo(page, form)} label={t(`actions.start.${page as keyof typeof openingPages}`)} />
+        ))}
       {(await loadRunningNow(visit, mostListed)).card}
       <TaskCard title={t('home.byKind')} empty={false}>
         {kinds.map(({ page, icon }) => (

@@ -58,9 +58,16 @@ function Entry({ of: appointment, firm }: { readonly of: Appointment; readonly f
   const { t, linkAs } = visit;
   const { kind, title, place, dismissalId, subject } = appointment;
   const href = linkAs(firm.id, ...(findPathOfAction(findAsset(appointment)?.id ?? subject?.id ?? '') ?? []));
+  // Nobody is asked to collect goods before their day.
+  const isExpected = kind === 'COLLECTION' && !dismissalId && appointment.at > visit.format.now;
   const note = joinWithDots(describeDay(visit, appointment), place);
   return (
-    <Task title={t('comingUp.entry', { kind, title })} href={href} note={note} icon={icons[kind]}>
+    <Task
+      title={t('comingUp.entry', { kind: isExpected ? 'PICKUP' : kind, title })}
+      href={href}
+      note={note}
+      icon={icons[kind]}
+    >
       {dismissalId && (
         <Row>
           <DismissButton firm={firm} subjectId={dismissalId} about="goods" />

@@ -43,12 +43,24 @@ function Quantities({ earlier }: FieldsProps) {
   const { t, format } = useVisit();
   const decimals = earlier.item?.unitDecimals ?? 0;
   const steps = { ...quantitySteps(format), [decimals]: format.number((10 ** -decimals).toFixed(decimals)) };
-  const quantity = { unitFrom: 'item.unit', expected: null, required: false };
+  const quantity = { expected: null, required: false };
   return (
     <>
       <FieldGroup label={t('purchase.known.quantity')}>
-        <Input name="minimumQuantity" label={t('purchase.known.least')} value={earlier.minimumQuantity} {...quantity} />
-        <Input name="maximumQuantity" label={t('purchase.known.most')} value={earlier.maximumQuantity} {...quantity} />
+        <Input
+          name="minimumQuantity"
+          unitFrom="item.unit"
+          label={t('purchase.known.least')}
+          value={earlier.minimumQuantity}
+          {...quantity}
+        />
+        <Input
+          name="maximumQuantity"
+          unitFrom="item.unit"
+          label={t('purchase.known.most')}
+          value={earlier.maximumQuantity}
+          {...quantity}
+        />
         <Input name="item.unitDecimals" label={t('purchase.open.quantityStep')} options={steps} value={`${decimals}`} />
       </FieldGroup>
       <ThirdPersonNotes rule="ABOVE_LIMIT" />
