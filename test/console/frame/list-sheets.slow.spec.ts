@@ -112,6 +112,7 @@ test('A person chooses the sheet and the heading row of an imported workbook, an
     await answer('NO').check();
     await confirmColumns(page);
     await send(page, 'Import price list');
+    await page.getByRole('link', { name: 'Price list of Seed Union' }).click();
     expect(await text()).toMatch(/Acacia[^]*7\.70/);
   });
 

@@ -154,7 +154,11 @@ test('Members repay the one who paid', async () => {
 
   await step('nothing is owed to an erased member', async () => {
     expect(await read(debtor, '')).toContain('You owe other members 5.00.');
-    await coordinator.does('eraseEntry', { id: member(3).enterpriseId, reason: 'NO_LONGER_NEEDED' });
+    await coordinator.doesApproved('eraseEntry', {
+      id: member(3).enterpriseId,
+      reason: 'NO_LONGER_NEEDED',
+      waivesDebts: true,
+    });
     expect(await read(debtor, '')).not.toContain('You owe other members');
   });
 

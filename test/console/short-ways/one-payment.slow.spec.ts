@@ -171,7 +171,8 @@ describeInBrowser('A member with several bills', () => {
     });
 
     await step('the account and the statement speak to the member, and the download keeps its words', async () => {
-      expect(await read(await open(phone, '/money'))).toMatch(/You owe 40\.00 in all.*You paid/);
+      await (await open(phone, '/money')).getByText('Account history').first().click();
+      expect(await read(phone)).toMatch(/You owe 40\.00 in all.*You paid/);
       expect(await read(await open(phone, `/print/statement/${members[0]!.enterpriseId}`))).toContain('You paid');
       expect(await (await phone.request.get(`${phone.url()}?download=csv`)).text()).toContain('Payment received');
     });

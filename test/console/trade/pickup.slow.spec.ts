@@ -139,11 +139,11 @@ describeInBrowser('A day with two suppliers', () => {
       await moveClock(server, '2026-01-09T10:00:00.000Z');
       await by.coordinator.does('sendNotice', { actionId: farm, text: 'Bring trays.' });
       expect(await read(await open(member, 'home'))).toMatch(
-        /Bring trays.* Collect your order.* Hall .*All your baskets/,
+        /Bring trays.* (Pickup:|Collect your order).* Hall .*All your baskets/,
       );
       expect(await flawsOf(member)).toEqual([]);
       await moveClock(server, '2026-01-16T09:00:00.000Z');
-      expect(await read(await open(member, 'home'))).not.toMatch(/Bring trays|Collect your order/);
+      expect(await read(await open(member, 'home'))).not.toMatch(/Bring trays|Pickup:|Collect your order/);
       expect(await read(await open(member, `rounds/${farm}`))).not.toContain('Bring trays.');
       await member.getByText('Earlier notices').click();
       expect(await read(member)).toContain('Bring trays.');
