@@ -67,6 +67,7 @@ describeInBrowser('The first round with a new supplier', () => {
     await answerAsUsual(coordinator);
     await coordinator.locator('.pinned button').click();
     await coordinator.getByRole('button', { name: 'Import price list' }).click();
+    await coordinator.getByRole('link', { name: 'Propose these prices' }).click();
     await fill(coordinator, { 'Yearly limit': '900', 'Freight for one': '0' });
     const button = (await coordinator.getByRole('button', { name: 'Send for approval' }).boundingBox())!;
     expect(button.y + button.height).toBeLessThanOrEqual(800);

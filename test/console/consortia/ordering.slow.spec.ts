@@ -20,6 +20,7 @@ test('A consortium’s chair and treasurer run an order round in its name', asyn
     await answerAsUsual(chair);
     await confirmColumns(chair);
     await send(chair, 'Import price list');
+    await link(chair, 'Propose these prices').click();
     await fill(chair, { 'Short code': 'MILL' });
     await send(chair, 'Send for approval', { 'Yearly limit': '50000', 'Freight for one': '0' });
     await openTask(treasurer, 'Approve these prices');

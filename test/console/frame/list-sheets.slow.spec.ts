@@ -61,7 +61,6 @@ test('A person chooses the sheet and the heading row of an imported workbook, an
     await updatePreview(page);
     expect(await saved()).toMatch(/Millet[^]*Sorghum/);
     await send(page, 'Import price list');
-    await page.getByRole('link', { name: 'Price list of Seed Union' }).click();
     expect(await text()).toMatch(/Millet[^]*Sorghum/);
     expect(await text()).not.toContain('Stale oats');
   });
@@ -112,7 +111,6 @@ test('A person chooses the sheet and the heading row of an imported workbook, an
     await answer('NO').check();
     await confirmColumns(page);
     await send(page, 'Import price list');
-    await page.getByRole('link', { name: 'Price list of Seed Union' }).click();
     expect(await text()).toMatch(/Acacia[^]*7\.70/);
   });
 

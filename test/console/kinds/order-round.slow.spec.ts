@@ -68,7 +68,6 @@ test('Officers and members run order rounds in the pages, from the price list to
     await coordinator.getByLabel('Cell B4', { exact: true }).fill('White flour');
     await updatePreview(coordinator);
     await send(coordinator, 'Import price list');
-    await link(coordinator, 'Price list of Seed Union').click();
     expect(await text(coordinator)).toContain('43 articles');
     expect(await text(coordinator)).toMatch(/10%\s+120.00\s+100.00/);
   });

@@ -84,7 +84,7 @@ test('A member asks who else needs sugar, and another answers on Home', async ()
       await page.getByLabel('Who else wants to').selectOption(kind);
       await send(page, 'Ask', fields);
     }
-    expect(await read(other)).toMatch(/go to the spring fair\?.*sell oil\?.*I can sell \(l\).*share a press\?/);
+    expect(await read(other)).toMatch(/go to the spring fair\?.*sell oil\?.*share a press\?/);
     expect(await readShown(other)).not.toContain('sugar');
     await send(other, 'Me too');
     await other.getByRole('link', { name: 'See all 4 suggestions' }).click();

@@ -50,6 +50,7 @@ test('When a bill is raised from 40.00 to 50.00, it is disputed as one debt', as
 
   await step('offers no dispute about the reduction itself', async () => {
     await open(member, 'money');
+    await member.getByText('Account history').first().click();
     const reduction = member.getByRole('row').filter({ hasText: '-15.00' });
     expect([await reduction.count(), await reduction.getByText('Report a problem').count()]).toEqual([1, 0]);
   });

@@ -20,7 +20,8 @@ test('A member sees the price of a weekend, and books it under the rules that th
   ]);
   await coordinator.goto(`${server.url}/village/equipment/new`);
   await coordinator.getByLabel('We own it already').check();
-  await coordinator.getByText('Booking rules').click();
+  await coordinator.getByText('Fees, meter, owner').click();
+  await coordinator.getByText('Booking rules', { exact: true }).click();
   const figures = { Name: 'Press', 'What it cost': '3000', 'Bought on': '2024-01-05', 'Price for members': '10' };
   expect(await submit(coordinator, { ...figures, 'Pause between bookings': '30' })).toBe('');
   const address = coordinator.url();

@@ -112,7 +112,7 @@ export const SplitEntered = defineEvent(
     said: changeFields.said,
     subjectId: idSchema,
     evidence: personalFields.evidence,
-    personalValues: Type.Array(personalValueSchema),
+    personalValues: listSchema(personalValueSchema, 5),
   },
 );
 

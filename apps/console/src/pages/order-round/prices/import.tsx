@@ -229,7 +229,7 @@ async function importForm(visit: MemberVisit) {
       of={withUsualFields(list)}
       mutation="importPriceListFile"
       values={{ supplierId: supplier.id, ...bookValue(visit), ...choicesAsInput(withLimits(list)) }}
-      then={agreement ? linkTo('rounds', '{id}') : linkTo('rounds', '{id}', 'propose')}
+      then={linkTo('rounds', '{id}')}
       columns={articleColumns(visit, currency)}
       title={t('round.prices.of', { supplier: format.name(supplier) })}
       submit={count > 0 && submit}
