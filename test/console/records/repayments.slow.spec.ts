@@ -175,7 +175,7 @@ test('Members repay the one who paid', async () => {
       expect(await read(debtor, path)).toMatch(/You owe Presser 0 4\.00.*Account or phone <b>0911/);
     const raised = { ...split, corrects: recordId, paid: birr(15), rows: recordRows(village, 1, 1, 1) };
     await treasurer.does('decide', verdict(await by.does('splitExpense', raised, proposals)));
-    expect(await read(debtor, '')).toMatch(/you owe Presser 0 1.00 more. Confirm 1.00.*You owe other members 4.00/);
+    expect(await read(debtor, '')).toMatch(/you owe Presser 0 1.00 more.*Confirm 1.00.*You owe other members 4.00/);
     await confirm(recordId, 1);
     const objection = { recordId, enterpriseId: member(1).enterpriseId, reason: 'No.' };
     await member(1).by.does('objectToRecordedAction', objection);

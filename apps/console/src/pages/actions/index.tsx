@@ -27,12 +27,16 @@ const openingPages = { purchases: 'new', rounds: 'import', sales: 'new', campaig
 async function listActions(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo, sections = [] } = visit;
   const kinds = sections.filter(({ page, group, isUnused }) => group === 'actions' && page !== 'actions' && !isUnused);
+  // A new association is offered every start. Later, the kinds that it does not use begin under "More".
+  const allStarts = Object.entries(openingPages);
+  const usedStarts = allStarts.filter(([page]) => kinds.some((kind) => kind.page === page));
+  const starts = usedStarts.length > 0 ? usedStarts : allStarts;
   return withHeader(
     { title: t('navigation.to.actions'), isNarrow: true },
     <>
       {isCoordinator(visit) &&
         !isClosed(visit) &&
-        Object.entries(openingPages).map(([page, form]) => (
+        starts.map(([page, form]) => (
           <MenuLink href={linkTo(page, form)} label={t(`actions.start.${page as keyof typeof openingPages}`)} />
         ))}
       {(await loadRunningNow(visit, mostListed)).card}
