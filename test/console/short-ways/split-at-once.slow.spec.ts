@@ -14,7 +14,10 @@ const textOf = (page: Page) => page.getByRole('main').innerText();
 
 let cafes: Cafes;
 let home: string;
-let [payer, birch, cedar, treasurer]: Page[] = [];
+let payer: Page;
+let birch: Page;
+let cedar: Page;
+let treasurer: Page;
 
 beforeAll(async () => {
   cafes = await Cafes.found(await SpawnedServer.here());
@@ -48,7 +51,7 @@ describeInBrowser('A member paid for three, under the rule that needs no officer
     await phone.getByLabel('Show the receipt').check();
     await submit(phone, 'Split it');
 
-    for (const debtor of [await watch('members', birch!), await watch('members', cedar!)]) {
+    for (const debtor of [await watch('members', birch!), await watch('members', cedar)]) {
       expect(await read(debtor, home)).toMatch(/Presser 2 paid for this[^]*The total is 120\.00/);
       const receipt = await debtor.getByRole('link', { name: 'See the receipt' }).getAttribute('href');
       expect(await (await fetch(new URL(receipt!, home))).text()).toBe(paper.buffer.toString());
