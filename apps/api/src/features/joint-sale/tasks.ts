@@ -29,7 +29,7 @@ export const findSaleTasks: FindTasks = async (search) => {
   const promiseTasks = await flatMapAsync(openSales, async ({ id, promisesDueAt: dueAt }) => {
     const parts = await models.jointSales.memberParts(id, ownEnterprises);
     if (dueAt && dueAt <= models.clock.now()) return [];
-    const invitation = { definition: PromiseToSell, input: { saleId: id }, subjectId: id, dismissalId: id, dueAt };
+    const invitation = { definition: PromiseToSell, input: { saleId: id }, subjectId: id, dismissalId: id };
     return askToAnswer(ownEnterprises, parts, invitation);
   });
   const dateTasks = await flatMapAsync(entries, (sale) => findDateToAgreeTo(sale, search));
