@@ -24,7 +24,7 @@ beforeAll(async () => {
   await cafes.approved('changeRules', { splitsAtOnce: true });
   const { by, members } = cafes.village;
   const people = [...members.slice(2, 5).map((member) => member.by), by.treasurer];
-  [payer, birch, cedar, treasurer] = await signIn(cafes.server, cafes.village, people);
+  [payer, birch, cedar, treasurer] = (await signIn(cafes.server, cafes.village, people)) as [Page, Page, Page, Page];
   home = `${cafes.server.url}/village`;
 });
 afterAll(() => cafes.server.discard());
