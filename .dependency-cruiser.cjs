@@ -92,7 +92,7 @@ const floorRules = floors.slice(0, -1).map((floor, index) => ({
 
 /** The folders that the kinds share, lowest first. None imports a later one, and a new folder needs a place here. */
 const sharedFolders = `parts party-states book-owner authority lists joint-action programme
-  accounts parties invoices billing dispute funding sharing-out suggestion`.split(/\s+/);
+  accounts parties invoices billing dispute funding sharing-out suggestion dismissals`.split(/\s+/);
 
 const domainFolders = ['framework', ...sharedFolders, 'kinds', 'catalogue', 'testing'];
 const unlistedFolder = `^libs/domain/src/(?!(?:${domainFolders.join('|')})/)[^/]+/`;
