@@ -2,7 +2,7 @@ import { flatMapAsync } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import { daysAfter, idsOf, indexBy } from '@jointly/kernel';
 import type { ActionDocument } from '@jointly/read-models';
-import type { Appointment, FindAppointments } from '../joint-actions/coming-up.fields';
+import type { Appointment, FindAppointments } from '../joint-actions/appointment';
 import { searchLimit } from '../joint-actions/tasks';
 
 /** Few groups record who has collected, so the reminder ends by itself. */

@@ -1,7 +1,7 @@
 import { flatMapAsync } from 'es-toolkit';
 import { daysAfter } from '@jointly/kernel';
 import { wholeList } from '@jointly/read-models';
-import type { Appointment, FindAppointments } from '../joint-actions/coming-up.fields';
+import type { Appointment, FindAppointments } from '../joint-actions/appointment';
 
 /** Finds the fairs that the member has joined, until their day is over. */
 export const findJoinedFairs: FindAppointments = async (member, models) => {

@@ -1,5 +1,5 @@
 import { flatMapAsync } from 'es-toolkit';
-import type { Appointment, FindAppointments } from '../joint-actions/coming-up.fields';
+import type { Appointment, FindAppointments } from '../joint-actions/appointment';
 
 export const findNextMeetings: FindAppointments = async (member, { consortia, clock }) =>
   flatMapAsync(await consortia.meetingsEndingAfter(clock.now()), async (meeting): Promise<Appointment[]> => {

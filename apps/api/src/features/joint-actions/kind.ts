@@ -9,7 +9,7 @@ import type { QueryDefinition } from '../../core/queries/query';
 import type { Viewer } from '../../core/rights/viewer';
 import type { Visibility } from '../../core/rights/visibility';
 import type { FindTasks } from './tasks';
-import type { FindAppointments } from './coming-up.fields';
+import type { FindAppointments } from './appointment';
 
 export const actionStageSchema = enumSchema(
   'ActionStage',

@@ -1,6 +1,6 @@
 import { flatMapAsync } from 'es-toolkit';
 import { wholeList } from '@jointly/read-models';
-import type { Appointment, FindAppointments } from '../joint-actions/coming-up.fields';
+import type { Appointment, FindAppointments } from '../joint-actions/appointment';
 
 /** Finds the sales with a contract for which the member has promised goods, and has delivered none yet. */
 export const findGoodsToDeliver: FindAppointments = async (member, { jointSales, clock }) => {

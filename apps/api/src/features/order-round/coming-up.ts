@@ -1,6 +1,6 @@
 import { compact, flatMapAsync } from 'es-toolkit';
 import { daysAfter } from '@jointly/kernel';
-import type { Appointment, FindAppointments } from '../joint-actions/coming-up.fields';
+import type { Appointment, FindAppointments } from '../joint-actions/appointment';
 import { searchLimit } from '../joint-actions/tasks';
 import { loadPlaces } from './places';
 import { loadRound } from './reading';

@@ -1,6 +1,6 @@
 import { uniq } from 'es-toolkit';
 import { indexBy } from '@jointly/kernel';
-import type { FindAppointments } from '../joint-actions/coming-up.fields';
+import type { FindAppointments } from '../joint-actions/appointment';
 import { searchLimit } from '../joint-actions/tasks';
 
 export const findNextBookings: FindAppointments = async (enterprise, models) => {
