@@ -6,7 +6,7 @@ import { defineField } from '../../core/fields/define-field';
 import { forbidden } from '../../core/http/fault';
 import { loadLeaving } from '../../core/queries/states';
 import { closingObstacles, obstacleSchema } from './obstacles.queries';
-import { listOpenMemberDebts } from '../recorded-action/open-debts.queries';
+import { listOpenMemberDebts } from '../parties/open-debts.queries';
 
 export const closing = defineField(associationShape, 'closing', {
   description: 'Null unless the association is closed. People can then read, but nothing is recorded in its books.',

@@ -35,7 +35,7 @@ import { isNumberOfAnother } from './member-numbers.queries';
 import { enterPerson, hashLogin, login, person, type Login, type PersonData } from './people';
 import { formerTexts } from './texts.fields';
 import { withCodeCorrected } from './correct-code';
-import { openDebtsOfMember } from '../recorded-action/open-debts.queries';
+import { openDebtsOfMember } from './open-debts.queries';
 
 // Most of these mutations need several commands, since each command is decided on a stream of its own. `allOrNothing`
 // tries all commands before the first one is recorded, so that a refusal leaves nothing behind. An interrupted request

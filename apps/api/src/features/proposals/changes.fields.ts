@@ -46,7 +46,7 @@ import { mayDecide, withRightsFor } from './rights';
 import { showRecordChanges } from './record-changes';
 import { withReplacedTexts } from './split-texts';
 import { findInterestedFirms } from './who-may-decide.fields';
-import { debtsAtClosing, nameErasedFirm } from '../recorded-action/open-debts.queries';
+import { debtsAtClosing, nameErasedFirm } from '../parties/open-debts.queries';
 
 const registry = new EventRegistry(allEvents);
 

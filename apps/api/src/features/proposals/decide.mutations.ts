@@ -36,7 +36,7 @@ import { proposalsById } from './proposal.fields';
 import { fieldsAcceptedBy, requiresReason } from './rights';
 import { sendUnlessCounted } from '../recorded-action/repeats/refusing';
 import { withInvitedMembers } from '../bulk-purchase/known-price';
-import { requireSameDebts } from '../recorded-action/open-debts.queries';
+import { requireSameDebts } from '../parties/open-debts.queries';
 
 const decision = named(
   'Decision',
