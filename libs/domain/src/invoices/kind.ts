@@ -22,6 +22,7 @@ import {
   SaleInvoiceReplaced,
   type InvoiceBookEvent,
 } from './events';
+import { nameTaxTransfer, notePrepayment } from './lowered-prepayments';
 import { NumberInvoices, type InvoiceNumbers } from './numbers';
 
 export const invoiceNumbers: Aggregate<InvoiceNumbers, InvoiceBookEvent> = {
@@ -30,7 +31,8 @@ export const invoiceNumbers: Aggregate<InvoiceNumbers, InvoiceBookEvent> = {
   evolve: (numbers, event) => {
     if (event.type === 'DecisionInvoiced') {
       const { itemId, memberInvoice } = event.data;
-      return { ...numbers, decisions: numbers.decisions.set(itemId, calculateGrossAmounts(memberInvoice)) };
+      const decisions = numbers.decisions.set(itemId, calculateGrossAmounts(memberInvoice));
+      return { ...numbers, decisions, loweredPrepayments: notePrepayment(numbers.loweredPrepayments, event.data) };
     }
     if (event.type !== 'InvoicesNumbered') return numbers;
     const { series, first, count, billingId, action } = event.data;
@@ -71,11 +73,12 @@ function invoiceDecision({ party, action, itemId, undoes, amount, byDispute, low
  * Moves the tax in a decision's credit note from the ledger account `loss` to `tax`. The whole reduction was booked as
  * a loss, but the part that is tax only lowers what the association owes the tax office.
  */
-function bookTaxOfDecision({ action, itemId, memberInvoice }: Static<typeof DecisionInvoiced.schema>): Reaction[] {
+function bookTaxOfDecision(document: Static<typeof DecisionInvoiced.schema>): Reaction[] {
+  const { action, memberInvoice } = document;
   const taxTotal = sumBy(memberInvoice.taxes, ({ tax }) => tax);
   // Subtracting from zero avoids -0.
   const amount = money(0 - taxTotal, memberInvoice.total.currency);
-  return postTransfer({ itemId: `${itemId}_tax`, action, amount, against: 'loss', to: 'tax' });
+  return postTransfer({ itemId: nameTaxTransfer(document), action, amount, against: 'loss', to: 'tax' });
 }
 
 const events = [

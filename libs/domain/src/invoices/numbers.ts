@@ -1,10 +1,12 @@
 // The numbers of members' invoices. Each book has one stream, so that no number is left out or used twice.
 // A "billing" is a set of invoices of one joint action, which get consecutive numbers in one event.
 import type { Map, Set } from 'immutable';
-import { accept, ifSet, logStream, streamId, type Command, type StreamState } from '@jointly/kernel';
+import { accept, ifSet, logStream, lookUpFurther, orThrow, streamId } from '@jointly/kernel';
+import type { Command, StreamState } from '@jointly/kernel';
 import { bookOf } from '../framework/streams';
 import { systemOnly } from '../framework/system-only';
-import type { GrossAmounts } from './decision-lines';
+import { billedAmounts, type GrossAmounts, type TaxedAction } from './decision-lines';
+import { reissueAtBilledRates, type LoweredPrepayments } from './lowered-prepayments';
 import { billingFields, type InvoicesNumberedEvent, type InvoiceBookEvent } from './events';
 import type { Restores } from '../parts/restores';
 import { commandsIn } from '../framework/commands-in';
@@ -27,6 +29,7 @@ export interface InvoiceNumbers {
    * If a later decision reverses that item, its document uses the same rates.
    */
   readonly decisions: Map<string, GrossAmounts>;
+  readonly loweredPrepayments?: LoweredPrepayments;
 }
 
 /** A number as it is printed: "000017", or "MJK3X9AB-000017" after a restore. */
@@ -65,11 +68,42 @@ export const { command: numbersCommand } = commandsIn<
   lookups: withLog,
 });
 
+/** Lists the documents that correct the tax on this joint action's lowered prepayments, now that it has bills. */
+function listRetaxedDocuments(
+  { association, now, data }: Command<Billing>,
+  numbers: InvoiceNumbers,
+  known: LogLookups,
+) {
+  const lowered = [...(numbers.loweredPrepayments?.values() ?? [])].filter(
+    ({ action }) => action.id === data.action.id,
+  );
+  return lowered.flatMap((reduction) => {
+    const stream = streamId(data.action.kind, association, data.action.id);
+    const { state } = orThrow(lookUpFurther<TaxedAction>(known, { stream })['stream'], 'the joint action');
+    // The association's rule on tax matters only while there is no bill.
+    const rates = { assumed: numbers.decisions.get(reduction.itemId, []), billed: billedAmounts(state, reduction, {}) };
+    return reissueAtBilledRates(reduction, rates, { billingId: data.billingId, now });
+  });
+}
+
 export const NumberInvoices = numbersCommand({
   type: 'NumberInvoices',
-  description: 'The system gives the invoices of a billing their numbers, once the content of all of them is recorded.',
+  description:
+    'The system gives the invoices of a billing their numbers, once the content of all of them is recorded. A credit note on a prepayment is issued again if it assumed another rate of tax.',
   fields: billingFields,
   rules: [systemOnly],
-  decide: ({ data }, numbers, known) =>
-    numbers.billings.has(data.billingId) ? accept() : accept(buildNumberingEvent(data, numbers, known)),
+  decide(command, numbers, known) {
+    const { data } = command;
+    if (numbers.billings.has(data.billingId)) return accept();
+    const numbered = buildNumberingEvent(data, numbers, known);
+    const retaxed = listRetaxedDocuments(command, numbers, known).flatMap((document, index): InvoiceBookEvent[] => {
+      const { billingId } = document.memberInvoice;
+      const first = numbered.data.first + data.count + index;
+      return [
+        { type: 'DecisionInvoiced', data: document },
+        { type: 'InvoicesNumbered', data: { ...numbered.data, billingId, count: 1, first } },
+      ];
+    });
+    return accept<InvoiceBookEvent>(numbered, ...retaxed);
+  },
 });

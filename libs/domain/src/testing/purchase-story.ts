@@ -169,11 +169,11 @@ export class PurchaseStory extends Story<'purchaseId'> {
    * the other treasurer approves it.
    */
   invoice(
-    lines: { kind: purchases.CostKind; minor: number }[],
+    lines: { kind: purchases.CostKind; minor: number; taxRate?: string }[],
     number = `A-${this.id.slice(-4)}`,
     earlier: { credits?: string; corrects?: string } = {},
   ): string {
-    const amounts = lines.map(({ kind, minor }) => ({ kind, amount: this.money(minor) }));
+    const amounts = lines.map(({ minor, ...line }) => ({ ...line, amount: this.money(minor) }));
     const invoice = { supplierId, number, lines: amounts, evidence: paper, ...earlier };
     const recorded = this.does(purchases.RecordInvoice, invoice, treasurer);
     const invoiceId = idIn(recorded, 'invoiceId');

@@ -38,13 +38,13 @@ const markEmptyShares = (facts: StandingFacts): ResultFact[] =>
     .map((use) => ({ ...use, isWhollyCompared: true }));
 
 /**
- * A decision that lowers a prepayment also lowers the association's tax, by a transfer that is named after it. As far as
+ * A decision that lowers a prepayment also lowers the association's tax, by transfers that are named after it. As far as
  * no bill has used that prepayment, the reduction is no cost, so its tax is no gain either.
  */
 const takeBackUnbilledTax = (facts: StandingFacts): ResultFact[] =>
   facts.named('prepaid').flatMap((prepaid) => {
     const changes = facts.about(prepaid, 'disputed');
-    const taxes = facts.named('borne').filter(({ id }) => changes.some((change) => id === `${change.id}_tax`));
+    const taxes = facts.named('borne').filter(({ id }) => changes.some((change) => id.startsWith(`${change.id}_tax`)));
     const unbilled = facts.unbilledReduction(prepaid);
     if (!taxes[0] || unbilled === 0) return [];
     const minor = scale(-sumMinor(taxes), unbilled, -sumMinor(changes));

@@ -39,7 +39,9 @@ function findTaxToCome(pocket: Pocket, member: EnterpriseId): number {
   const { postings, prepaid } = narrowToMember(pocket, member);
   const changes = postings.filter(({ byDispute }) => byDispute);
   const reduced = -sumAmounts(changes);
-  const taxes = pocket.postings.filter(({ itemId }) => changes.some((change) => itemId === `${change.itemId}_tax`));
+  const taxes = pocket.postings.filter(({ itemId }) =>
+    changes.some((change) => itemId.startsWith(`${change.itemId}_tax`)),
+  );
   return reduced > 0 ? Math.round((sumAmounts(taxes) * Math.min(prepaid, reduced)) / reduced) : 0;
 }
 

@@ -1,0 +1,57 @@
+import { sumBy } from 'es-toolkit';
+import { daysAfter } from '@jointly/kernel';
+import { allItems } from '../accounts/state/items';
+import { Disputes, etb, memberId, morning, PurchaseStory } from '../testing';
+import { findMemberInvoice } from './content';
+
+const first = memberId(1);
+
+/** The terms state 7 % of tax. Mediators take 200 off the first member's prepayment before any invoice. */
+function lowerPrepayment() {
+  const terms = { taxRate: '0.07', prepayment: { share: '0.5', dueAt: daysAfter(morning, 65) } };
+  const story = new PurchaseStory({ wants: ['100', '200'], terms, rules: { salesTax: '0.07' } }).commit();
+  const prepaid = story.owes(first) / 100;
+  for (const id of story.members.slice(0, 2)) story.pay(id, story.owes(id));
+  story.order().deliver('300');
+  const disputes = new Disputes(story);
+  const lineId = allItems(story.account(first).items)[0]!.itemId;
+  const dispute = disputes.opens({ enterpriseId: first, lineId, action: { kind: 'bulkPurchase', id: story.id } });
+  disputes.decides(dispute, { amount: etb(prepaid - 200) });
+  const bill = (taxRate: string, kind: 'GOODS' | 'FREIGHT' = 'GOODS', minor = 27_000_00) =>
+    story.invoice([{ kind, minor, taxRate }], kind);
+  const listTaxes = () =>
+    story.world.log.filter(({ type }) => type === 'DecisionInvoiced').map((event) => findMemberInvoice(event)!.taxes);
+  return { story, bill, listTaxes, lift: () => disputes.decides(dispute) };
+}
+
+const assumed = { rate: '0.07', net: -186_92, tax: -13_08 };
+
+describe('The credit note for a prepayment that mediators lowered', () => {
+  it('stays if the bill has the rate that it assumed', () => {
+    const { bill, listTaxes } = lowerPrepayment();
+    bill('0.07');
+    expect(listTaxes()).toEqual([[assumed]]);
+  });
+
+  it('is cancelled and issued again, once, if the bill has another rate', () => {
+    const { story, bill, listTaxes } = lowerPrepayment();
+    bill('0.15');
+    bill('0.15', 'FREIGHT', 300_00);
+    expect(listTaxes()).toEqual([
+      [assumed],
+      [{ rate: '0.07', net: 186_92, tax: 13_08 }],
+      [{ rate: '0.15', net: -173_91, tax: -26_09 }],
+    ]);
+    const numbers = story.world.log.filter(({ type }) => type === 'InvoicesNumbered').map(({ data }) => data['first']);
+    expect([story.balance('loss'), numbers, story.world.startOver()]).toEqual([173_91, [1, 2, 4, 5, 6], []]);
+  });
+
+  it.each(['before', 'after'])('leaves no tax behind if the decision is lifted %s the bill', (when) => {
+    const { story, bill, listTaxes, lift } = lowerPrepayment();
+    if (when === 'before') lift();
+    bill('0.15');
+    if (when === 'after') lift();
+    expect(listTaxes()).toHaveLength(when === 'before' ? 2 : 4);
+    expect([sumBy(listTaxes().flat(), ({ tax }) => tax), story.balance('loss')]).toEqual([0, 0]);
+  });
+});
