@@ -1,4 +1,5 @@
-// For a form that shows figures while one types, such as a share for each member. The server calculates and reads everything, so this script has no rules.
+// For a form that shows figures while one types, such as a share for each member. The server calculates and reads
+// everything, so this script has no rules.
 {
   let timer: number | undefined;
 

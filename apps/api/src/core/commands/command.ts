@@ -1,10 +1,10 @@
 import { CommandHandler, type ICommandHandler } from '@nestjs/cqrs';
 import { Inject } from '@nestjs/common';
+import { Mutex } from 'es-toolkit';
+import { LRUCache } from 'lru-cache';
 import type { CommandRequest, Outcome } from '@jointly/event-store';
 import type { Installation } from '@jointly/installation';
 import { INSTALLATION } from '../installation/tokens';
-import { Mutex } from 'es-toolkit';
-import { LRUCache } from 'lru-cache';
 
 /** Carries any command of the domain over Nest's CommandBus. `request.type` says which command it is. */
 export class DomainCommand {

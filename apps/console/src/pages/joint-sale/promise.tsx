@@ -61,7 +61,8 @@ export function findKnownPrice({ promisesDueAt, offers, currency }: Sale) {
 
 /**
  * Returns the values with which a new promise begins. The quantity is that of the address, or else the `answered` one
- * of a suggestion. The buyer's price is filled in only if there is one grade, since the row of a grade that is not promised must stay empty.
+ * of a suggestion. The buyer's price is filled in only if there is one grade, since the row of a grade that is not
+ * promised must stay empty.
  */
 function suggestPromise(visit: Visit, sale: Sale, answered: string | undefined) {
   const { unit } = sale.item;

@@ -1,5 +1,5 @@
-// A split is an expense that one member paid and shares with others. Home and Money list the member's own splits that wait for
-// approval, and its recent ones that were turned down, are objected to, or lack confirmations.
+// A split is an expense that one member paid and shares with others. Home and Money list the member's own splits that
+// wait for approval, and its recent ones that were turned down, are objected to, or lack confirmations.
 import { daysAfter, type Instant } from '@jointly/kernel';
 import { Task, TaskCard } from '../../components';
 import { loadLatestSplits, type LatestSplit } from './latest';

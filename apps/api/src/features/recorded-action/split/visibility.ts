@@ -1,7 +1,6 @@
 // What members see of a split, which is an expense that one member paid and shares with others. Its author sees what it
-// typed. The others see their own row, the payer and where to pay (`payTo`), the total if all shares are equal,
-// and the receipt if the author shows it. Officers can correct a split, so only a
-// version with `isAsTyped` is the author's own.
+// typed. The others see their own row, the payer and where to pay (`payTo`), the total if all shares are equal, and
+// the receipt if the author shows it. Officers can correct a split, so only a version with `isAsTyped` is the author's own.
 import { omit, pick } from 'es-toolkit';
 import type { EnterpriseId } from '@jointly/kernel';
 import {
