@@ -10,6 +10,7 @@ import { ownFirm } from './laws/own-firm';
 import { periodReplay } from './laws/period-replay';
 import { pocket } from './laws/pocket';
 import { recordedAgain } from './laws/recorded-again';
+import { homeStaysFresh } from './laws/tasks/home';
 import { verdict } from './laws/verdict';
 import { replaySaved, type SavedHistory } from './saved';
 
@@ -63,6 +64,11 @@ const histories: Record<string, SavedHistory> = {
       ['purchase', 'an inspection is corrected', 0, 'plainly'],
       ['purchase', 'an invoice is voided and entered again', 0, 'plainly'],
     ],
+  },
+  'a group has only recorded past actions for months': {
+    law: homeStaysFresh,
+    seed: 0,
+    steps: [['record', 'a member objects', 641663, 'after a rejection']],
   },
   'a supplier’s credit note was written off': {
     law: enteredAgain,

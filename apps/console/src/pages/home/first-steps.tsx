@@ -87,9 +87,13 @@ export async function loadFirstSteps(visit: MemberVisit): Promise<readonly Step[
 
 const daysAsNewGroup = 30;
 
-/** Some members never sign in, and answer on paper. So Home stops asking a group that is at work and no longer new. */
-function isEstablished({ format }: MemberVisit, { association, underWay }: Setup): boolean {
-  if (!association || !underWay?.nodes.length) return false;
+/**
+ * Some members never sign in, and some groups only record what they have done. So Home stops asking a group that is at
+ * work and no longer new.
+ */
+function isEstablished({ format }: MemberVisit, { association, underWay, recordedActions }: Setup): boolean {
+  const isAtWork = Boolean(underWay?.nodes.length) || recordedActions?.nodes.some(({ phase }) => phase === 'RECORDED');
+  if (!association || !isAtWork) return false;
   return millisecondsBetween(association.foundedAt, format.now) > days(daysAsNewGroup);
 }
 
@@ -128,7 +132,8 @@ function listLaterSteps(visit: MemberVisit, setup: Setup): Step[] {
   const confirmedRoles = listCurrentRoles(visit, setup.association).filter(({ awaits }) => !awaits);
   const officers = new Set(confirmedRoles.flatMap(({ person }) => person?.id ?? []));
   // These steps lead to the first joint action that is run here, which needs members.
-  const isPreparing = Boolean(setup.enterprises?.totalCount) && !setup.jointActions?.nodes.length;
+  const isPreparing =
+    Boolean(setup.enterprises?.totalCount) && !setup.jointActions?.nodes.length && !isEstablished(visit, setup);
   const hasOwnFirm = Boolean(who.me?.enterprises.length);
   const hasFirstAction = Boolean(setup.standing?.nodes.length);
   const kind = findUsualKind(setup);
