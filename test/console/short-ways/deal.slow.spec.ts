@@ -117,9 +117,11 @@ describeInBrowser('A member who is invited', () => {
       const dryer = { ...press(village, await personOf(officer)), title: 'Dryer' };
       const { assetId } = await officer.does('registerAsset', dryer, 'assetId');
       await officer.does('openFunding', { actionId: assetId, target: birr(900), closesAt: '2026-02-10T00:00:00Z' });
-      // Home shows four of these five tasks, so the whole list is read.
-      const sale = 'Sell Cocoa to Seed Union: 3.00 ETB per kg. Traders pay 2.00 ETB.';
-      for (const words of [sale, 'The supplier is Seed Union.', 'The target is 900.00 ETB.'])
+      // Home shows the four most urgent of five tasks. The sale is due before the round.
+      expect(plain(await read(members[0]!, home))).toMatch(
+        /Sell Cocoa to Seed Union: 3\.00 ETB per kg\. Traders pay 2\.00 ETB\. Due/,
+      );
+      for (const words of ['The supplier is Seed Union.', 'The target is 900.00 ETB.'])
         expect(plain(await read(members[0]!, `${home}/tasks`))).toContain(words);
       for (const phone of phones) {
         await read(phone, `${home}/sales/${sales}`);

@@ -1,4 +1,5 @@
 // Everything that the viewer has to do: the API's tasks, lost phones, and codes to sign in.
+import { sortBy } from 'es-toolkit';
 import type { ResultOf } from 'gql.tada';
 import { days, millisecondsBetween } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
@@ -64,9 +65,21 @@ const renewalMs = days(7);
  */
 const tasksByRequest = new WeakMap<MemberVisit['who'], Promise<ResultOf<typeof document>>>();
 
+/** The API gives the task to promise goods no due date. Pages show the sale's deadline, and sort by it. */
+function withDeadlinesOfSales(answer: OwnTasks): OwnTasks {
+  if (!answer.me) return answer;
+  const toDo = answer.me.toDo.map((task) =>
+    task.command === 'promiseToSell' && task.subject?.__typename === 'JointSale'
+      ? { ...task, dueAt: task.subject.promisesDueAt }
+      : task,
+  );
+  // "~" sorts after every date.
+  return { ...answer, me: { ...answer.me, toDo: sortBy(toDo, [({ dueAt }) => dueAt ?? '~']) } };
+}
+
 function loadTasks(visit: MemberVisit) {
-  const answer =
-    tasksByRequest.get(visit.who) ?? visit.query(document, { keepsBooks: isStaff(visit) && keepsBooks(visit) });
+  const variables = { keepsBooks: isStaff(visit) && keepsBooks(visit) };
+  const answer = tasksByRequest.get(visit.who) ?? visit.query(document, variables).then(withDeadlinesOfSales);
   tasksByRequest.set(visit.who, answer);
   return answer;
 }
