@@ -11,6 +11,7 @@ import { periodReplay } from './laws/period-replay';
 import { pocket } from './laws/pocket';
 import { recordedAgain } from './laws/recorded-again';
 import { homeStaysFresh } from './laws/tasks/home';
+import { tasksCanBeDone } from './laws/tasks/open-tasks';
 import { verdict } from './laws/verdict';
 import { replaySaved, type SavedHistory } from './saved';
 
@@ -69,6 +70,14 @@ const histories: Record<string, SavedHistory> = {
     law: homeStaysFresh,
     seed: 0,
     steps: [['record', 'a member objects', 641663, 'after a rejection']],
+  },
+  'a round has to be billed again, and its corrected receipt is below the invoice': {
+    law: tasksCanBeDone,
+    seed: 0,
+    steps: [
+      ['round', 'crates are given up by mistake', 0, 'plainly'],
+      ['round', 'the receipt is corrected', 549924, 'plainly'],
+    ],
   },
   'a supplier’s credit note was written off': {
     law: enteredAgain,

@@ -55,11 +55,17 @@ async function findLateInvitation(
 /** These change a book or the directory, so no joint action lists them. `home.ts` opens the pages that they lead to. */
 const commandsOnOtherThings = new Set(['enterPayments', 'closeYear', 'registerConsortium']);
 
-async function findMissingOffer({ command, subjectId: id, enterpriseId }: ToDo, viewer: Viewer, models: ReadModels) {
+/** The page of these refusals names a step that comes first. The task's person has to be offered that step. */
+const stepsBefore: Readonly<Record<string, string>> = { INVOICE_ABOVE_RECEIPT: 'recordRoundInvoice' };
+
+async function findMissingOffer(task: ToDo, viewer: Viewer, models: ReadModels): Promise<string | undefined> {
+  const { command, subjectId: id, enterpriseId } = task;
   if (!command || commandsOnOtherThings.has(command) || !isJointAction(id)) return undefined;
   const actions = await listViewerActions(viewer, { id, enterpriseId: enterpriseId ?? null }, models, [command]);
   const action = actions.find((offered) => offered.command === command);
   if (!action) return 'it is not offered';
+  const stepBefore = stepsBefore[action.refusal?.code ?? ''];
+  if (stepBefore) return findMissingOffer({ ...task, command: stepBefore }, viewer, models);
   return isNoObstacle(action.refusal) ? undefined : `it is refused: ${action.refusal?.message}`;
 }
 
