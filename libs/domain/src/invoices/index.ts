@@ -4,3 +4,4 @@ export { ReplaceMemberInvoice } from './corrections';
 export { InvoicesNumbered, type InvoiceBookEvent, type InvoicesNumberedEvent } from './events';
 export { invoiceNumbers } from './kind';
 export { printedNumber } from './numbers';
+export { isRetaxing } from './lowered-prepayments';

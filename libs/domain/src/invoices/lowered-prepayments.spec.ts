@@ -7,8 +7,8 @@ import { findMemberInvoice } from './content';
 const first = memberId(1);
 
 /** The terms state 7 % of tax. Mediators take 200 off the first member's prepayment before any invoice. */
-function lowerPrepayment() {
-  const terms = { taxRate: '0.07', prepayment: { share: '0.5', dueAt: daysAfter(morning, 65) } };
+function lowerPrepayment(taxRate = '0.07') {
+  const terms = { taxRate, prepayment: { share: '0.5', dueAt: daysAfter(morning, 65) } };
   const story = new PurchaseStory({ wants: ['100', '200'], terms, rules: { salesTax: '0.07' } }).commit();
   const prepaid = story.owes(first) / 100;
   for (const id of story.members.slice(0, 2)) story.pay(id, story.owes(id));
@@ -17,8 +17,8 @@ function lowerPrepayment() {
   const lineId = allItems(story.account(first).items)[0]!.itemId;
   const dispute = disputes.opens({ enterpriseId: first, lineId, action: { kind: 'bulkPurchase', id: story.id } });
   disputes.decides(dispute, { amount: etb(prepaid - 200) });
-  const bill = (taxRate: string, kind: 'GOODS' | 'FREIGHT' = 'GOODS', minor = 27_000_00) =>
-    story.invoice([{ kind, minor, taxRate }], kind);
+  const bill = (rate: string, kind: 'GOODS' | 'FREIGHT' = 'GOODS', minor = 27_000_00) =>
+    story.invoice([{ kind, minor, taxRate: rate }], kind);
   const listTaxes = () =>
     story.world.log.filter(({ type }) => type === 'DecisionInvoiced').map((event) => findMemberInvoice(event)!.taxes);
   return { story, bill, listTaxes, lift: () => disputes.decides(dispute) };
@@ -27,10 +27,10 @@ function lowerPrepayment() {
 const assumed = { rate: '0.07', net: -186_92, tax: -13_08 };
 
 describe('The credit note for a prepayment that mediators lowered', () => {
-  it('stays if the bill has the rate that it assumed', () => {
-    const { bill, listTaxes } = lowerPrepayment();
-    bill('0.07');
-    expect(listTaxes()).toEqual([[assumed]]);
+  it.each(['0.07', '0.070'])('stays if the bill has the rate that it assumed, written as %s', (rate) => {
+    const { bill, listTaxes } = lowerPrepayment(rate);
+    bill(rate);
+    expect(listTaxes()).toEqual([[{ ...assumed, rate }]]);
   });
 
   it('is cancelled and issued again, once, if the bill has another rate', () => {

@@ -32,9 +32,19 @@ export function notePrepayment(lowered: LoweredPrepayments = Map(), document: De
 
 const billingPrefix = 'retaxed';
 
-/** The id of the transfer that books a document's tax. It begins with the id of the item, which several may share. */
-export const nameTaxTransfer = ({ itemId, memberInvoice: { billingId } }: DecisionDocument): string =>
-  billingId.startsWith(billingPrefix) ? `${itemId}_tax_${billingId.slice(-12)}` : `${itemId}_tax`;
+/** Whether the document is one of the two that give a credit note the rates of the bill. */
+export const isRetaxing = ({ billingId }: { readonly billingId: string }): boolean =>
+  billingId.startsWith(billingPrefix);
+
+/** The id of the transfer that books a document's tax. Digits are added if the item has several documents. */
+export function nameTaxTransfer({ itemId, memberInvoice }: DecisionDocument): string {
+  const digits = isRetaxing(memberInvoice) ? Number.parseInt(memberInvoice.billingId.slice(-10), 16) : '';
+  return `${itemId}_tax${digits}`;
+}
+
+/** The rates "0.20" and "0.2" are the same. */
+const listTaxes = (total: Money, rates: GrossAmounts) =>
+  buildDecisionContent(total, rates).taxes.map(({ rate, tax }) => [Number(rate), tax]);
 
 interface Rates {
   readonly assumed: GrossAmounts;
@@ -47,7 +57,7 @@ export function reissueAtBilledRates(
   { assumed, billed }: Rates,
   { billingId, now }: { readonly billingId: string; readonly now: Instant },
 ): DecisionDocument[] {
-  if (isEqual(buildDecisionContent(total, assumed).taxes, buildDecisionContent(total, billed).taxes)) return [];
+  if (isEqual(listTaxes(total, assumed), listTaxes(total, billed))) return [];
   const build = (part: string, amount: Money, rates: GrossAmounts) => ({
     billingId: partId(billingPrefix, billingId, `${place.itemId} ${part}`),
     deliveredAt: now,

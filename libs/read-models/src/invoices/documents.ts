@@ -108,7 +108,10 @@ export const memberInvoiceShape = defineDocument(
       Type.String(),
       'Null unless this one was issued to correct the buyer’s details on an earlier one.',
     ),
-    replacedByNumber: optional(Type.String(), 'Null unless a later one was issued to correct the buyer’s details.'),
+    replacedByNumber: optional(
+      Type.String(),
+      'Null unless a later one was issued to correct the buyer’s details, or the tax of a decision.',
+    ),
     cancelledByNumber: optional(
       Type.String(),
       'The credit note that took back all that was left of it. Null for none.',

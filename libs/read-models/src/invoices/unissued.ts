@@ -1,6 +1,12 @@
 // Builds members' invoices that have no number yet. A later event numbers them, and adds the seller and the buyer.
 import { omit } from 'es-toolkit';
-import { makePaymentReference, memberInvoiceId, type findMemberInvoice, type InvoiceBookEvent } from '@jointly/domain';
+import {
+  isRetaxing,
+  makePaymentReference,
+  memberInvoiceId,
+  type findMemberInvoice,
+  type InvoiceBookEvent,
+} from '@jointly/domain';
 import { Decimal, money, parseStreamId, partId, negateMoney, type Money } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { bookIdOf } from '../document';
@@ -11,8 +17,26 @@ type Bill = NonNullable<ReturnType<typeof findMemberInvoice>>;
 
 const chooseKind = ({ minor }: Money) => (minor < 0 ? 'CREDIT_NOTE' : 'INVOICE');
 
+/**
+ * A credit note that assumed the wrong rate of tax is replaced like an invoice. The document that cancels it `undoes` its
+ * own item, and gets none.
+ */
+function findRetaxedNote({ itemId, undoes }: Record<'itemId' | 'undoes', string>, { items }: InvoiceTables) {
+  const { invoiceId, number } = items.getOrThrow(itemId);
+  return undoes === itemId
+    ? { corrects: invoiceId }
+    : { itemId, corrects: undefined, replaces: invoiceId, replacesNumber: number };
+}
+
 /** The joint action of an invoice, its item on the member's account, and the invoice that it corrects. */
-function findOrigin(bill: Bill, event: Recorded<InvoiceBookEvent>, { items, invoices }: InvoiceTables) {
+function findOrigin(bill: Bill, event: Recorded<InvoiceBookEvent>, tables: InvoiceTables) {
+  const { items, invoices } = tables;
+  if (event.type === 'DecisionInvoiced' && isRetaxing(bill))
+    return {
+      actionKind: event.data.action.kind,
+      actionId: event.data.action.id,
+      ...findRetaxedNote(event.data, tables),
+    };
   // The events for dues and for the decision on a dispute name the joint action or run, and the items.
   if (event.type === 'DecisionInvoiced' || event.type === 'DuesInvoiced') {
     const { action, itemId, undoes } = event.data;

@@ -74,7 +74,10 @@ export const newsOfDismissedNotices: FindNews = async (party, models) => {
 
 export const newsOfInvoices: FindNews = async (enterpriseId, models, viewer) => {
   const { entries } = await models.memberInvoices.list({ first: pageSize }, { enterpriseId });
-  const recentInvoices = entries.filter(({ issuedAt }) => isRecent(issuedAt, models));
+  // An invoice without an item only cancels a credit note that is replaced. Nothing is owed on it.
+  const recentInvoices = entries.filter(
+    ({ issuedAt, kind, itemId }) => isRecent(issuedAt, models) && (kind !== 'INVOICE' || itemId !== undefined),
+  );
   return mapAsync(
     recentInvoices,
     async ({ id: subjectId, kind: became, number, actionId, total, dueAt, ...issued }): Promise<FoundNews> => {
