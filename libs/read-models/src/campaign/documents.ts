@@ -10,6 +10,7 @@ import {
 } from '@jointly/domain';
 import { moneySchema, perEnterprise, optional, nullable, described, enumSchema, type Instant } from '@jointly/kernel';
 import { bookId, evidence, id, defineDocument, currency, openedAt, type ListedDocumentOf } from '../document';
+import type { WithOpenItems } from '../open-items';
 
 const phases = enumSchema('CampaignPhase', 'The phase of a campaign. It follows from what happened and is never set.', {
   PLANNED: 'No budget is approved yet.',
@@ -76,7 +77,7 @@ export const campaignShape = defineDocument('Campaign', 'A campaign, such as a f
   ),
 });
 
-export interface CampaignDocument extends ListedDocumentOf<typeof campaignShape> {
+export interface CampaignDocument extends ListedDocumentOf<typeof campaignShape>, WithOpenItems {
   /** The ids of the account items for this campaign that are not settled yet. */
   readonly open: readonly string[];
   /** Whether a funding is open, in which members are asked to pledge money. */

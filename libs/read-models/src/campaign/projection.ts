@@ -1,4 +1,5 @@
 // Computes the read model of campaigns from the events of campaigns, fundings and accounts.
+import { union } from 'es-toolkit';
 import {
   account,
   campaign,
@@ -19,8 +20,8 @@ import {
 } from '@jointly/projections';
 import { bookIdOf } from '../document';
 import { dataWithSealPlaces, listed, withChangesWhere } from '../documents';
+import { listOpenItemChanges } from '../open-items';
 import type { CampaignDocument, CampaignPhase } from './documents';
-import { union, without } from 'es-toolkit';
 
 type LaterEventType = Exclude<CampaignEvent['type'], 'CampaignOpened'>;
 
@@ -134,7 +135,7 @@ function derivePhase({ ended, open, isFunding, budget }: CampaignDocument): Camp
 /** The read model of campaigns. Their phase follows from the budget, the funding and the open items on accounts. */
 export const campaigns = defineProjection({
   name: 'campaigns',
-  foldVersion: 8,
+  foldVersion: 9,
   categories: [campaign.category, funding.category, account.category],
   tables: {
     campaigns: listed<CampaignDocument>(),
@@ -155,12 +156,8 @@ export const campaigns = defineProjection({
     const isFunding = isFundingAfter[type];
     if (isFunding !== undefined) return updateCampaign(campaigns, parseStreamId(stream).id, { isFunding });
 
-    // In `standing`, an event of an account lists the open amount of each item that it changed.
-    if (!('standing' in data)) return;
-    for (const { action, itemId, open: openMinor } of data.standing) {
-      if (action)
-        updateCampaign(campaigns, action.id, (storedCampaign) => withOpenAmount(storedCampaign, itemId, openMinor));
-    }
+    for (const { actionId, change } of listOpenItemChanges(event as AccountEvent))
+      updateCampaign(campaigns, actionId, change);
   },
 });
 
@@ -172,14 +169,4 @@ function updateCampaign(campaigns: Documents<CampaignDocument>, actionId: string
     const changedCampaign = withChange(storedCampaign, change);
     return { ...changedCampaign, phase: derivePhase(changedCampaign) };
   });
-}
-
-/** Lists an account item among the campaign's open items for as long as a part of it is unpaid. */
-function withOpenAmount(
-  storedCampaign: CampaignDocument,
-  itemId: string,
-  openMinor: number,
-): Partial<CampaignDocument> {
-  const otherItemIds = without(storedCampaign.open, itemId);
-  return { open: openMinor > 0 ? [...otherItemIds, itemId] : otherItemIds };
 }

@@ -38,6 +38,7 @@ import {
   type DocumentOf,
   type ListedDocumentOf,
 } from '../document';
+import type { WithOpenItems } from '../open-items';
 
 export const recordPhaseSchema = enumSchema('RecordedActionPhase', 'Whether a record counts.', {
   WAITING: 'It waits for its approval.',
@@ -154,7 +155,13 @@ export const recordedActionShape = defineDocument(
   },
 );
 export interface RecordedActionDocument
-  extends ListedDocumentOf<typeof recordedActionShape>, SplitTexts, AgreedDebts, Repaid, Pick<Checks, 'checks'> {
+  extends
+    ListedDocumentOf<typeof recordedActionShape>,
+    SplitTexts,
+    AgreedDebts,
+    Repaid,
+    WithOpenItems,
+    Pick<Checks, 'checks'> {
   readonly correction?: RecordVersionDocument;
   readonly earlierVersions: readonly RecordVersionDocument[];
   /** Set if it began as a split. `isLastToAsk` says whether the latest request was its author's. */
@@ -167,8 +174,6 @@ export interface RecordedActionDocument
   };
   readonly isStartedByMember?: true;
   readonly linkedFirms?: LinkedFirms;
-  /** The ids of its items on accounts that are not settled yet. */
-  readonly open?: readonly string[];
 }
 
 /** In a split, officers answer only an objection to a debt that stays owed. Other shares simply don't count. */

@@ -1,7 +1,7 @@
 // Computes the read model of recorded actions. A record appears when it is proposed, so that its approver can see it.
 // Its document has the fields of the current version, a waiting `correction`, and the `earlierVersions`. A "split" is a
 // record that a member entered to share an expense. In a proposal, `said` is the input of the waiting command.
-import { compact, omit, pick, union, without } from 'es-toolkit';
+import { compact, omit, pick } from 'es-toolkit';
 import {
   account,
   calculateRecordShares,
@@ -24,6 +24,7 @@ import {
 import { ifSet, orThrow, parseStreamId, sumMoney } from '@jointly/kernel';
 import { defineProjection, type Documents, type Recorded, type RecordedOfType } from '@jointly/projections';
 import { dataWithSealPlaces, listed, withChangesWhere, withSealPlaces } from '../documents';
+import { listOpenItemChanges } from '../open-items';
 import { listConcerned, listNamed } from './concerned';
 import {
   awaitsCheck,
@@ -189,15 +190,9 @@ function afterEvent(record: Document, event: Recorded<Event>): Document {
   }
 }
 
-/** In `standing`, an event of an account lists the open amount of each item that it changed. */
-function noteOpenItems({ data }: Recorded<AccountEvent>, records: Documents<Document>): void {
-  if (!('standing' in data)) return;
-  for (const { action, itemId, open: openMinor } of data.standing) {
-    if (!action?.id.startsWith('recorded_')) continue;
-    records.update(action.id, ({ open = [] }) => ({
-      open: openMinor > 0 ? union(open, [itemId]) : without(open, itemId),
-    }));
-  }
+function noteOpenItems(event: Recorded<AccountEvent>, records: Documents<Document>): void {
+  for (const { actionId, change } of listOpenItemChanges(event))
+    if (actionId.startsWith('recorded_')) records.update(actionId, change);
 }
 
 const isOfAccount = (event: Recorded<Event | AccountEvent>): event is Recorded<AccountEvent> =>
@@ -213,7 +208,7 @@ function findAwaited(record: Document): 'ANSWER' | 'FURTHER_APPROVAL' | 'CHECK' 
 
 export const recordedActions = defineProjection({
   name: 'recorded-actions',
-  foldVersion: 6,
+  foldVersion: 7,
   categories: [recordedAction.category, account.category],
   tables: {
     memberDebts: memberDebtTable,
