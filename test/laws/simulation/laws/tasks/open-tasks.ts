@@ -56,7 +56,11 @@ async function findLateInvitation(
 const commandsOnOtherThings = new Set(['enterPayments', 'closeYear', 'registerConsortium']);
 
 /** The page of these refusals names a step that comes first. The task's person has to be offered that step. */
-const stepsBefore: Readonly<Record<string, string>> = { INVOICE_ABOVE_RECEIPT: 'recordRoundInvoice' };
+const stepsBefore: Readonly<Record<string, string>> = {
+  INVOICE_ABOVE_RECEIPT: 'recordRoundInvoice',
+  MORE_THAN_RECEIVED: 'acceptRoundFigures',
+  PRICE_NOT_ACCEPTED: 'acceptRoundFigures',
+};
 
 async function findMissingOffer(task: ToDo, viewer: Viewer, models: ReadModels): Promise<string | undefined> {
   const { command, subjectId: id, enterpriseId } = task;
@@ -77,12 +81,17 @@ async function listImpossibleTasks(person: PersonId, tasks: readonly ToDo[], mod
   });
 }
 
+/** Pages name no officer for the members' own steps. Those who can enter payments need not do so before they are due. */
+const stepsWithoutTask = ['promiseToSell', 'castBallot', 'enterPayments'];
+
 /** The page of a joint action says "Waiting for Grace". Grace then has a task about it. */
 async function listUnasked(id: string, tasksOf: (person: PersonId) => Promise<ToDo[]>, models: ReadModels) {
   const reader = await Viewer.of('person_treasurer3' as PersonId, models);
   const [action] = await nodesShownTo(reader, [id], models);
   if (!action) return [];
-  const steps = (await dueSteps.answer(reader, { id }, models)).filter(({ command }) => command !== 'enterPayments');
+  const steps = (await dueSteps.answer(reader, { id }, models)).filter(
+    ({ command }) => !stepsWithoutTask.includes(command),
+  );
   return flatMapAsync(steps, ({ command, personIds }) =>
     flatMapAsync(personIds, async (person) => {
       const isAboutStep = (task: ToDo) => (command === 'decide' ? task.command === command : task.subjectId === id);
