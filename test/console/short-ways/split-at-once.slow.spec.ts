@@ -71,6 +71,9 @@ describeInBrowser('A member paid for three, under the rule that needs no officer
 test('A split has an extra, an objection, a reminder, a refund and a check, and its rest is given up', async () => {
   await fillInSplit(payer!, 'Tape', '100');
   await payer!.getByText('Unequal shares').click();
+  await fill(rowOf(payer!, 'Presser 3'), { Extra: '110' });
+  expect(await refusalOf(payer!)).toContain('don’t fit what you paid');
+  expect(await rowOf(payer!, 'Presser 3').getByLabel('Extra').getAttribute('aria-invalid')).toBe('true');
   await fill(rowOf(payer!, 'Presser 3'), { Extra: '10' });
   await submit(payer!, 'Split it');
   const split = payer!.url().replace(/[?#].*/, '');

@@ -28,6 +28,11 @@ const document = graphql(`
         hasNextPage
       }
     }
+    priceLists(first: 1) {
+      nodes {
+        id
+      }
+    }
     purchases: bulkPurchases(first: 1) {
       nodes {
         id
@@ -185,7 +190,8 @@ function isUnused(visit: MemberVisit, page: string, lists: Lists): boolean | und
   if (!nodes) return undefined;
   if (page === 'clusters') return areClustersUnused(visit, nodes as Cluster[]);
   // Most associations begin with an order round. So an association without any joint action still sees that entry.
-  if (page === 'rounds' && !hasAnyAction(lists)) return false;
+  // So do officers who have imported a price list for their first round.
+  if (page === 'rounds' && (!hasAnyAction(lists) || lists['priceLists']?.nodes?.length)) return false;
   // A former member may not see the newest action, so it gets an empty page. Later pages may still have its own.
   return nodes.length === 0 && !lists[page]?.pageInfo?.hasNextPage;
 }

@@ -4,11 +4,11 @@ import { graphql } from '../../api/graphql';
 import type { Page } from '../../page';
 import { folders } from '../../parts/joint-actions/folders';
 import { movedForms } from './moved';
-import { MenuLink, Task, TaskCard } from '../../components';
+import { Task, TaskCard } from '../../components';
 import type { PageContent } from '../../frame';
 import { loadRunningNow } from '../../parts/joint-actions/running';
 import { withHeader } from '../../parts/page-content';
-import { isClosed, isCoordinator, type MemberVisit } from '../../visit';
+import { isClosed, isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 
 const document = graphql(`
   query KindOfAction($id: ID!) {
@@ -24,22 +24,33 @@ const mostListed = 50;
 
 const openingPages = { purchases: 'new', rounds: 'import', sales: 'new', campaigns: 'new', equipment: 'new' };
 
+const isOpenedHere = (page: string): page is keyof typeof openingPages => Object.hasOwn(openingPages, page);
+
+/** While something runs, only the kinds in use are offered. The others begin under "More". */
+function Starts({ isIdle }: { readonly isIdle: boolean }) {
+  const visit = useMemberVisit();
+  const { t, linkTo, sections = [] } = visit;
+  if (!isCoordinator(visit) || isClosed(visit)) return null;
+  const starts = sections.flatMap(({ page, icon, isUnused }) => {
+    if (!isOpenedHere(page) || (isUnused && !isIdle)) return [];
+    return <Task title={t(`actions.start.${page}`)} href={linkTo(page, openingPages[page])} icon={icon} />;
+  });
+  return (
+    <TaskCard title={t('actions.begin')} empty={false}>
+      {starts}
+    </TaskCard>
+  );
+}
+
 async function listActions(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo, sections = [] } = visit;
   const kinds = sections.filter(({ page, group, isUnused }) => group === 'actions' && page !== 'actions' && !isUnused);
-  // A new association is offered every start. Later, the kinds that it does not use begin under "More".
-  const allStarts = Object.entries(openingPages);
-  const usedStarts = allStarts.filter(([page]) => kinds.some((kind) => kind.page === page));
-  const starts = usedStarts.length > 0 ? usedStarts : allStarts;
+  const running = await loadRunningNow(visit, mostListed);
   return withHeader(
     { title: t('navigation.to.actions'), isNarrow: true },
     <>
-      {isCoordinator(visit) &&
-        !isClosed(visit) &&
-        starts.map(([page, form]) => (
-          <MenuLink href={linkTo(page, form)} label={t(`actions.start.${page as keyof typeof openingPages}`)} />
-        ))}
-      {(await loadRunningNow(visit, mostListed)).card}
+      {running.card}
+      <Starts isIdle={running.count === 0} />
       <TaskCard title={t('home.byKind')} empty={false}>
         {kinds.map(({ page, icon }) => (
           <Task title={t(`navigation.to.${page}`)} href={linkTo(page)} icon={icon} />

@@ -54,10 +54,7 @@ export function MemberDebts({ debts, firm, unboundIds, children }: Props & Bound
       <Repayments
         debts={claims.filter(({ debtor }) => debtor)}
         firm={firm}
-        outcome={countDebts(
-          visit,
-          debts.filter(({ debtor }) => debtor),
-        )}
+        outcome={describeOutcome(visit, claims, ownDebts)}
         menu={(debt) => !lockedMarks.includes(debt) && <MarkForms debt={debt} marksUnconfirmed={marksUnconfirmed} />}
       />
     </>
@@ -101,14 +98,16 @@ const describeClaims = ({ t, format }: Visit, claims: readonly Debt[], isOwn: bo
     ]).join(' ');
   });
 
-function countDebts({ t }: Visit, debts: readonly Debt[]): string {
+/** Counts the rows of the table of repayments. What the viewer owes back has no row there. */
+function describeOutcome({ t }: Visit, claims: readonly Debt[], ownDebts: readonly Debt[]): string {
+  const debts = claims.filter(({ debtor }) => debtor);
   const unpaid = debts.filter(isOpen).length;
   const silent = uniqBy(debts.filter(isUnconfirmed), ({ debtor }) => debtor?.id).length;
   const counts = joinWithDots(
     unpaid > 0 && t('memberDebts.openCount', { count: unpaid }),
     silent > 0 && t('split.home.unconfirmed', { count: silent }),
   );
-  return counts || t('memberDebts.settled');
+  return counts || t(ownDebts.some(isOpen) ? 'memberDebts.youOweBack' : 'memberDebts.settled');
 }
 
 interface RepaymentsProps extends Props {

@@ -50,7 +50,7 @@ function AnswerSoFar({ record, part, mayObject }: PartProps & { readonly mayObje
         {objection && <q>{objection}</q>}
       </Notice>
     );
-  if (splitBy) return <p>{t('split.ownAnswers.NONE')}</p>;
+  if (splitBy) return <p>{t(part.hasConfirmedDebt ? 'split.confirmAgain' : 'split.ownAnswers.NONE')}</p>;
   if (!mayObject || !objectionEndsAt) return null;
   const isDebtor = record.memberDebts?.some(({ debtor }) => debtor?.id === part.enterprise?.id);
   const request = isRepaidToPayer(record) && isDebtor ? 'memberDebts.pleaseConfirm' : 'recorded.page.objectionEndsAt';

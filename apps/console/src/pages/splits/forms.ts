@@ -49,7 +49,7 @@ const completeRequest: Check = (form) => {
   return request;
 };
 
-const reword = rewordByField({
+const rewordField = rewordByField({
   happenedAt: 'SPLIT_TOO_OLD',
   refund: 'SPLIT_REFUND_TOO_HIGH',
   rows: 'SPLIT_SUM',
@@ -58,6 +58,15 @@ const reword = rewordByField({
   shopPrice: 'SPLIT_SHOP_PRICE',
   tax: 'SPLIT_TAX',
 });
+
+/** If the members' figures don't fit the total, the last one that was typed is marked. */
+const reword: typeof rewordField = (refusal, form) => {
+  const reworded = rewordField(refusal, form);
+  const rows = readRows(form);
+  const index = rows.findLastIndex(({ amount, extra }) => amount || extra);
+  if (refusal.path !== 'rows' || index < 0) return reworded;
+  return { ...reworded, path: `rows.${index}.${rows[index]?.amount ? 'amount' : 'extra'}` };
+};
 
 export const splitForms = [
   defineForm('splitExpense', {

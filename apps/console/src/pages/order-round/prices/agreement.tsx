@@ -1,5 +1,6 @@
 // The page of a supply agreement, which holds the prices and terms at which rounds buy from one supplier. The page
 // shows the version that waits for approval, the terms in force, the history of versions, and the rounds.
+import { sortBy } from 'es-toolkit';
 import { orThrow } from '@jointly/kernel';
 import { withQuery } from '../../../address/with-query';
 import { maySend } from '../../../api/mutations';
@@ -53,12 +54,13 @@ export function StatusBadge({ agreement }: { readonly agreement: Agreement }) {
 
 /**
  * Renders the version that waits for approval, with the prices that the version changes. A supplier's first price list
- * has nothing to be compared with, so all its articles are listed.
+ * has nothing to be compared with, so all its articles are listed. Without such a version, it shows only other requests.
  */
-async function renderProposedVersion(visit: MemberVisit, agreement: Agreement, proposal: Proposal | undefined) {
+async function renderProposedVersion(visit: MemberVisit, agreement: Agreement, proposals: readonly Proposal[]) {
   const { t, format } = visit;
   const version = findAgreementVersion(agreement, 'PROPOSED');
-  if (!version?.priceList) return null;
+  const decisions = <ProposalsToDecide all={sortBy(proposals, [({ kind }) => Number(kind !== 'AWARD')])} />;
+  if (!version?.priceList) return decisions;
   const priceListId = version.priceList.id;
   const changes = await loadChanges(visit, priceListId);
   const title = t('round.agreement.proposed', { supplier: format.name(agreement.supplier) });
@@ -71,8 +73,8 @@ async function renderProposedVersion(visit: MemberVisit, agreement: Agreement, p
       )}
       <MissingProof of={version} />
       <ProofToCheck of={version} />
-      <ProposalsToDecide all={proposal ? [proposal] : []} />
-      {!proposal && (
+      {decisions}
+      {!proposals.some(({ kind }) => kind === 'AWARD') && (
         <Notice tone="wait" title={`${title}.`}>
           {t('round.agreement.waits')}
         </Notice>
@@ -173,7 +175,6 @@ export const agreementPage: Page = async (visit, id = '', part) => {
   if (part === 'open') return openPage(visit, agreement);
   if (part) return undefined;
   const proposals = unlessWithheld(() => answer.proposals)?.filter(({ subject }) => subject?.id === id) ?? [];
-  const proposal = proposals.find(({ kind }) => kind === 'AWARD');
   const actions = actsAsCoordinator(visit) && (
     <>
       <LinkButton href={withQuery(linkTo('rounds', 'import'), { supplier: agreement.supplier?.id })}>
@@ -206,8 +207,7 @@ export const agreementPage: Page = async (visit, id = '', part) => {
     },
     <>
       {agreement.hasEnded && <Notice title={`${t('round.agreement.ended')}.`}>{agreement.endReason}</Notice>}
-      {await renderProposedVersion(visit, agreement, proposal)}
-      <ProposalsToDecide all={proposals.filter(({ kind }) => kind !== 'AWARD')} />
+      {await renderProposedVersion(visit, agreement, proposals)}
       <RhythmCard agreement={agreement} />
       <Columns>
         <CurrentTerms agreement={agreement} />
