@@ -15,7 +15,8 @@ test('A coordinator is offered every start while nothing runs, and later those o
   const open = await signedIn(server, coordinator);
   const readMain = async (path: string) => {
     await caughtUp(server);
-    return parse(await (await open(`/mill${path}`)).text()).querySelectorAll('main')[0]!.textContent;
+    const [main] = parse(await (await open(`/mill${path}`)).text()).querySelectorAll('main');
+    return main!.textContent;
   };
   const starts = /Order from a price list|Start a purchase|Share equipment|Start a sale|Go to a fair together/g;
   expect((await readMain('/actions')).match(starts)).toHaveLength(5);

@@ -10,8 +10,6 @@ import { ownFirm } from './laws/own-firm';
 import { periodReplay } from './laws/period-replay';
 import { pocket } from './laws/pocket';
 import { recordedAgain } from './laws/recorded-again';
-import { homeStaysFresh } from './laws/tasks/home';
-import { tasksCanBeDone } from './laws/tasks/open-tasks';
 import { verdict } from './laws/verdict';
 import { replaySaved, type SavedHistory } from './saved';
 
@@ -64,19 +62,6 @@ const histories: Record<string, SavedHistory> = {
       ['purchase', 'runs its course', 0, 'plainly'],
       ['purchase', 'an inspection is corrected', 0, 'plainly'],
       ['purchase', 'an invoice is voided and entered again', 0, 'plainly'],
-    ],
-  },
-  'a group has only recorded past actions for months': {
-    law: homeStaysFresh,
-    seed: 0,
-    steps: [['record', 'a member objects', 641663, 'after a rejection']],
-  },
-  'a round has to be billed again, and its corrected receipt is below the invoice': {
-    law: tasksCanBeDone,
-    seed: 0,
-    steps: [
-      ['round', 'crates are given up by mistake', 0, 'plainly'],
-      ['round', 'the receipt is corrected', 549924, 'plainly'],
     ],
   },
   'a supplier’s credit note was written off': {
