@@ -70,3 +70,17 @@ it('Entering a credit note again keeps the tax on what mediators took off a bill
   ];
   expect(await replaySaved({ law: enteredAgain, seed: 580033, steps })).toBeUndefined();
 });
+
+it('Entering an invoice again keeps the tax on a lowered prepayment, whose credit note had assumed another rate', async () => {
+  const steps: History['steps'] = [
+    ['purchase', 'runs its course', 216178, 'plainly'],
+    ['purchase', 'members pay all ahead', 0, 'plainly'],
+    ['purchase', 'an inspection is corrected', 501480, 'plainly'],
+    ['disputes', 'mediators lower a bill', 196357, 'plainly'],
+    ['purchase', 'it is opened again', 787328, 'plainly'],
+    ['purchase', 'runs its course', 0, 'plainly'],
+    ['purchase', 'an inspection is corrected', 0, 'plainly'],
+    ['purchase', 'an invoice is voided and entered again', 0, 'plainly'],
+  ];
+  expect(await replaySaved({ law: enteredAgain, seed: 163091, steps })).toBeUndefined();
+});

@@ -50,20 +50,6 @@ const histories: Record<string, SavedHistory> = {
       ['machine', 'it is repaired', 0, 'plainly'],
     ],
   },
-  'mediators lowered a prepayment at an assumed rate of tax, and the invoice has another': {
-    law: enteredAgain,
-    seed: 163091,
-    steps: [
-      ['purchase', 'runs its course', 216178, 'plainly'],
-      ['purchase', 'members pay all ahead', 0, 'plainly'],
-      ['purchase', 'an inspection is corrected', 501480, 'plainly'],
-      ['disputes', 'mediators lower a bill', 196357, 'plainly'],
-      ['purchase', 'it is opened again', 787328, 'plainly'],
-      ['purchase', 'runs its course', 0, 'plainly'],
-      ['purchase', 'an inspection is corrected', 0, 'plainly'],
-      ['purchase', 'an invoice is voided and entered again', 0, 'plainly'],
-    ],
-  },
   'a supplier’s credit note was written off': {
     law: enteredAgain,
     seed: 0,
