@@ -96,7 +96,7 @@ textarea { inline-size: 100%; padding-block: .5rem }
 .sharer > label { flex: 1; word-break: break-word }
 .form output:empty { display: none }
 .live { font-weight: 600 }
-:is(.shares, .live)[aria-busy] output { opacity: .5 }
+:is(.shares, .live)[aria-busy] output { color: var(--soft) }
 
 /* What one member said by phone. */
 .call, .call-lines { display: grid; grid-template-columns: minmax(0, 1fr); gap: .5rem }
