@@ -21,7 +21,7 @@ afterAll(() => rm(directory, { recursive: true }));
 
 /** Folds until it is killed after so many transactions, or is done. Returns whether it was killed. */
 async function fold(log: string, read: string, transactions = Infinity): Promise<boolean> {
-  const child = fork(join(__dirname, 'projections-process.cjs'), [log, read]);
+  const child = fork(join(__dirname, 'projections-process.cjs'), [log, read, String(transactions)]);
   const exit = once(child, 'exit') as Promise<[code: number | null]>;
   let done = 0;
   child.on('message', () => void (++done > transactions && child.kill('SIGKILL')));
