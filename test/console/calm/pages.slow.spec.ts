@@ -98,6 +98,21 @@ describeInBrowser('Six cafés in April', () => {
   });
 
   it.each([
+    ['coordinator', '/purchases/new', 'Price per unit'],
+    ['member', '/splits/new', 'I paid'],
+  ])('keeps the figures that the %s reads on %s legible while they are calculated again', async (who, path, label) => {
+    const form = await open(who, path, phone);
+    for (const member of await form.getByRole('checkbox', { name: 'Presser 3' }).all()) await member.check();
+    await form.getByLabel(label).fill('12');
+    await form.locator(':is(.shares, .live):not([aria-busy]) output:not(:empty)').first().waitFor();
+    // The next answer never comes, so the form stays busy.
+    await form.route(`**${path}*`, () => {});
+    await form.getByLabel(label).fill('13');
+    await form.locator('[aria-busy] output:not(:empty)').first().waitFor();
+    expect(await flawsOf(form)).toEqual([]);
+  });
+
+  it.each([
     ['/sales/new', 'Create sale'],
     ['/campaigns/new', 'Send for approval'],
     ['/equipment/new', 'Add equipment'],
