@@ -1,20 +1,46 @@
-import { blocksWithin, type Asset } from '@jointly/domain';
-import { idsOf, type RecordedEvent } from '@jointly/kernel';
+import {
+  blocksWithin,
+  countNeededPieces,
+  leaveTooFew,
+  piecesOf,
+  wasHeldByOthers,
+  type Asset,
+  type Booking,
+} from '@jointly/domain';
+import { idsOf, later, type RecordedEvent } from '@jointly/kernel';
 
-/** Checks that no two parties have an asset at the same time. `stateAfter` is the asset's state after the event. */
-export function bookings({ stream, type, data }: RecordedEvent, stateAfter: unknown): readonly string[] {
-  if (!stream.startsWith('sharedAsset-') || typeof data['bookingId'] !== 'string') return [];
+/** Checks that no more pieces of an asset are booked or out than exist. `stateAfter` is its state after the event. */
+export function bookings(event: RecordedEvent, stateAfter: unknown): readonly string[] {
+  const { stream, type, data, recordedAt } = event;
+  if (!stream.startsWith('sharedAsset-')) return [];
   const asset = stateAfter as Asset;
-  const booking = asset.bookings.get(data['bookingId']);
-  if (!booking) return [];
-  // The calendar has a block for everything that occupies the asset. These are the blocks in the booking's time. They
-  // include the booking's own block, unless the booking was given up.
-  const blocks = blocksWithin(asset.calendar, booking);
+  const isLowered = type === 'AccessRulesChanged' && asset.formerPieces?.at(-1)?.until === recordedAt;
+  if (isLowered && countNeededPieces(asset, recordedAt) > piecesOf(asset.rules))
+    return ['it leaves fewer pieces than are booked or out'];
+  const booking = typeof data['bookingId'] === 'string' ? asset.bookings.get(data['bookingId']) : undefined;
+  return booking ? [...calendarFaults(asset, booking, type), ...useFaults(asset, booking, event)] : [];
+}
+
+function calendarFaults(asset: Asset, booking: Booking, type: string): string[] {
+  // The calendar has a block for everything that occupies the asset. A booking that was given up has none.
+  const ownBlock = blocksWithin(asset.calendar, booking).find(({ id }) => id === booking.bookingId);
+  if (!ownBlock) return [];
   // A booking may overlap with a downtime in two cases. The booking's own enterprise reported the downtime, so the
   // booking stayed, and a part of it is released later. Or the asset broke down while it was in use.
   const mayOverlapDowntime = type === 'BookingReleased' || Boolean(booking.usage);
-  const takenTimes = blocks.filter((block) => block.of !== 'DOWNTIME' || !mayOverlapDowntime);
-  const otherBlocks = takenTimes.filter(({ id }) => id !== data['bookingId']);
-  const occupiesAsset = takenTimes.length > otherBlocks.length;
-  return occupiesAsset && otherBlocks.length > 0 ? [`it overlaps with ${idsOf(otherBlocks).join(' and ')}`] : [];
+  const others = blocksWithin(asset.calendar, booking.pieces ? ownBlock : booking).filter(
+    (block) => block.id !== booking.bookingId && (block.of !== 'DOWNTIME' || !mayOverlapDowntime),
+  );
+  if (!leaveTooFew(asset, ownBlock, others)) return [];
+  return [others.length > 0 ? `it overlaps with ${idsOf(others).join(' and ')}` : 'it takes more pieces than exist'];
+}
+
+const eventsWithTimesOfUse = /^(AssetHandedOver|AssetReturned|UseEntered|UseCorrected)/;
+
+/** Pieces can be out for longer than they were booked. A use as booked is only assumed, and the calendar covers it. */
+function useFaults(asset: Asset, booking: Booking, { type, data }: RecordedEvent): string[] {
+  if (!booking.pieces || !booking.usage || data['isAsBooked'] || !eventsWithTimesOfUse.test(type)) return [];
+  const { handedOverAt: start, returnedAt: end } = booking.usage;
+  const time = end ? { start, end } : { start, end: later(start, 1) };
+  return wasHeldByOthers(asset, booking, time) ? ['more pieces were out than exist'] : [];
 }

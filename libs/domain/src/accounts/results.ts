@@ -203,6 +203,10 @@ function postingFacts(event: RecordedAccountEvent<'ItemPosted'>): ResultFact[] {
 }
 
 function transferFacts(action: Action, id: string, lines: readonly EntryLine[], at: Instant): ResultFact[] {
-  const minor = sumMinor(lines.filter(({ account }) => account === 'reserve' || account === 'loss'));
+  // A machine's bills and costs are posted with their tax, which a transfer then takes out of its income or costs.
+  const movesTax = lines.some(({ account }) => account === 'tax');
+  const isOwn = ({ account }: EntryLine) =>
+    ['reserve', 'loss'].includes(account) || (movesTax && /^(use|income|cost)\b/.test(account));
+  const minor = sumMinor(lines.filter(isOwn));
   return minor === 0 ? [] : [{ fact: 'borne', action, id, minor, at, ...financingField(action) }];
 }

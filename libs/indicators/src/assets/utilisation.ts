@@ -1,30 +1,34 @@
 import { Type, type Static } from '@sinclair/typebox';
-import { named, nullable, described } from '@jointly/kernel';
+import { uniq } from 'es-toolkit';
+import { ifSet, named, nullable, described, type Decimal } from '@jointly/kernel';
 import { computed, decimal, quotient, ratio, ratioShape, sixDigits } from '../figure';
 import type { Period } from '../participation/membership';
 import { intersection, countHours, mergePeriods, difference } from './spans';
 
+/** A time of an asset with several pieces counts for each of them. Only such times can overlap. */
+export type PeriodOfPieces = Period & { readonly pieces?: number };
+
 /** How the time of a shared asset was used. */
 export interface TimeOfAsset {
   /** When it can be used: its opening hours between commissioning and retirement. */
-  readonly open: readonly Period[];
+  readonly open: readonly PeriodOfPieces[];
   /** Planned maintenance, during which nobody expects to use it. */
   readonly maintenance: readonly Period[];
   /** Unplanned time out of service. */
   readonly downtime: readonly Period[];
   /** Time that was reserved by bookings and runs, whether or not it was used. */
-  readonly booked: readonly Period[];
+  readonly booked: readonly PeriodOfPieces[];
   /** Uses from hand-over to return. */
-  readonly uses: readonly (Period & { readonly member: boolean })[];
+  readonly uses: readonly (PeriodOfPieces & { readonly member: boolean })[];
   /** Joint runs that took place. They are included in `booked` too. */
-  readonly runs: readonly Period[];
+  readonly runs: readonly PeriodOfPieces[];
   /** The number of bookings that began within the period, and how many of them nobody used. */
   readonly bookings: { readonly due: number; readonly missed: number };
 }
 
 export const utilisationShape = named(
   'Utilisation',
-  'How an asset’s time was used. Hours are decimals with 6 digits.',
+  'How an asset’s time was used. Hours are decimals with 6 digits, and count for each piece.',
   Type.Object({
     openHours: described(
       decimal,
@@ -55,30 +59,44 @@ export const utilisationShape = named(
 );
 export type Utilisation = Readonly<Static<typeof utilisationShape>>;
 
+/** Counts the hours of all pieces within the period, without the times that are left out. */
+function countPieceHours(times: readonly PeriodOfPieces[], period: Period, leftOut: readonly Period[]): Decimal {
+  const gaps = mergePeriods(leftOut);
+  const count = (merged: readonly Period[]) => countHours(difference(intersection(merged, [period]), gaps));
+  const ofOnePiece = count(mergePeriods(times.filter(({ pieces }) => !pieces)));
+  return times.reduce((sum, time) => (time.pieces ? sum.plus(count([time]).times(time.pieces)) : sum), ofOnePiece);
+}
+
 /**
  * Calculates how shared equipment was used in a period, as textbooks on equipment define it. Availability is the share
  * of the scheduled hours without downtime. Utilisation is the used hours divided by the available hours. With 100
  * scheduled hours, 20 of downtime and 40 of use, availability is 0.8 and utilisation is 0.5.
  */
 export function utilisation(time: TimeOfAsset, period: Period): Utilisation {
-  const clipToPeriod = (periods: readonly Period[]) => intersection(mergePeriods(periods), [period]);
-  const openTimes = clipToPeriod(time.open);
-  const scheduledTimes = difference(openTimes, mergePeriods(time.maintenance));
-  const scheduledHours = countHours(scheduledTimes);
-  const downtimeHours = countHours(intersection(scheduledTimes, mergePeriods(time.downtime)));
-  const availableHours = scheduledHours.minus(downtimeHours);
-  const countUsedHours = (uses: readonly Period[]) =>
-    countHours(difference(clipToPeriod(uses), mergePeriods(time.downtime)));
-  const hoursByMembers = countUsedHours(time.uses.filter((use) => use.member));
-  const hoursByOthers = countUsedHours(time.uses.filter((use) => !use.member));
-  const hoursByRuns = countHours(clipToPeriod(time.runs));
+  const count = (times: readonly PeriodOfPieces[], ...leftOut: Period[]) => countPieceHours(times, period, leftOut);
+  // Unlike bookings, opening times that overlap concern the same pieces.
+  const open = uniq(time.open.map(({ pieces }) => pieces)).flatMap((pieces) =>
+    mergePeriods(time.open.filter((span) => span.pieces === pieces)).map((span) => ({ ...span, ...ifSet({ pieces }) })),
+  );
+  const scheduledHours = count(open, ...time.maintenance);
+  const availableHours = count(open, ...time.maintenance, ...time.downtime);
+  const downtimeHours = scheduledHours.minus(availableHours);
+  const hoursByMembers = count(
+    time.uses.filter((use) => use.member),
+    ...time.downtime,
+  );
+  const hoursByOthers = count(
+    time.uses.filter((use) => !use.member),
+    ...time.downtime,
+  );
+  const hoursByRuns = count(time.runs);
   const usedHours = hoursByMembers.plus(hoursByOthers).plus(hoursByRuns);
   return {
-    openHours: sixDigits(countHours(openTimes)),
+    openHours: sixDigits(count(open)),
     scheduledHours: sixDigits(scheduledHours),
     downtimeHours: sixDigits(downtimeHours),
     availableHours: sixDigits(availableHours),
-    bookedHours: sixDigits(countHours(clipToPeriod(time.booked))),
+    bookedHours: sixDigits(count(time.booked)),
     usedHours: sixDigits(usedHours),
     usedByMembers: sixDigits(hoursByMembers),
     usedByOthers: sixDigits(hoursByOthers),

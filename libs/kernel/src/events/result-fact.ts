@@ -54,6 +54,8 @@ interface MemberFacts {
     at: Instant;
     /** The suppliers' tax that is contained in `compared`. */
     tax?: number;
+    /** For a machine: the tax in `bill` that the association owes. */
+    owedTax?: number;
     /** In a round: the `net` bill for things without a hard baseline, and how much of it the association keeps. */
     uncompared?: { net: number; kept: number };
     /** In a record: what a grant paid for the member's things, beside its bill. */
@@ -65,8 +67,8 @@ interface MemberFacts {
     /** Set if all of the bill is compared, even if it was zero before a dispute. */
     isWhollyCompared?: boolean;
   };
-  /** A charge that is posted only with a monthly `invoice`. `rent` is the part that the machine's owner gets. */
-  accrued: { id: string; minor: number; rent: number; at: Instant; invoice?: string };
+  /** A charge that is posted only with a monthly `invoice`. `rent` is the part that the machine's owner gets, and `tax` the part that the association owes. */
+  accrued: { id: string; minor: number; rent: number; tax?: number; at: Instant; invoice?: string };
   /** What the member was asked to give to a machine's funding, before any money was returned. */
   called: { minor: number };
   /** The bill for a part of the action, such as a booking, is on a monthly invoice. That invoice is another part. */

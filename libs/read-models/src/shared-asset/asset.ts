@@ -1,5 +1,5 @@
 // A shared asset as lists show it.
-import { assetPhase, sharesIssued, type Asset, type SharedAssetState, currentUse } from '@jointly/domain';
+import { assetPhase, sharesIssued, type Asset, type SharedAssetState, listUsesInHand } from '@jointly/domain';
 import type { Recorded } from '@jointly/projections';
 import { ifSet } from '@jointly/kernel';
 import { bookIdOf } from '../document';
@@ -35,7 +35,10 @@ export function toAsset(state: SharedAssetState, details: AssetDetails, event: R
     commissionedAt,
     retiredAt: details.retiredAt,
     downtime: downtime ? { id: downtime.downtimeId, ...downtime } : null,
-    dueBackAt: currentUse(asset)?.end ?? null,
+    dueBackAt:
+      listUsesInHand(asset)
+        .map(({ end }) => end)
+        .sort()[0] ?? null,
     maintenancePlan: plan ? { ...plan, due: plan.due !== null } : null,
     shareCapital: shareCapital ? { ...shareCapital, issued: sharesIssued(asset) } : null,
     lastMaintenanceId: asset.lastMaintenance?.maintenanceId ?? null,

@@ -16,6 +16,7 @@ export const calendarEntryShape = defineDocument('CalendarEntry', 'An entry of a
   }),
   bookingId: optional(idSchema, `The booking, if it is one. ${nullIfHidden}`),
   enterpriseId: optional(enterpriseIdSchema, `For a booking: the enterprise. ${nullIfHidden}`),
+  pieces: optional(Type.Integer(), `For a booking of an asset with several pieces: how many it takes. ${nullIfHidden}`),
   title: optional(nullable(nameSchema), 'For maintenance or a run: the planned work.'),
 });
 
@@ -30,6 +31,11 @@ export interface CalendarEntry extends DocumentOf<typeof calendarEntryShape> {
   readonly movedAt: Instant;
 }
 
+const freePiecesShape = defineDocument('FreePieces', 'How many pieces of an asset are free for a time.', {
+  ...slotSchema.properties,
+  pieces: described(Type.Integer(), 'The number that could be booked now.'),
+});
+
 export const calendarDayShape = defineDocument(
   'CalendarDay',
   'A day in an asset’s time zone. It has 23 or 25 hours when the clock changes.',
@@ -38,6 +44,10 @@ export const calendarDayShape = defineDocument(
     span: described(slotSchema, 'From midnight to midnight.'),
     open: described(Type.Array(slotSchema), 'When the asset is open.'),
     free: described(Type.Array(slotSchema), 'The time that could be booked now.'),
+    freePieces: described(
+      Type.Array(freePiecesShape),
+      'The same time, divided where the number of free pieces changes.',
+    ),
     entries: described(
       Type.Array(calendarEntryShape),
       'The entries, in order, including those that begin before or end after it.',

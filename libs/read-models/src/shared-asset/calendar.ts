@@ -43,15 +43,16 @@ export async function calendar(
  */
 export async function takenTime(reader: Reader<typeof sharedAssets>, question: CalendarQuestion): Promise<Calendar> {
   const [bookings, blocks] = await Promise.all([
-    selectBookings(reader, question).select(['key', 'takenFrom', 'takenUntil']).execute(),
+    selectBookings(reader, question).select(['key', 'takenFrom', 'takenUntil', 'pieces']).execute(),
     readBlockEntries(reader, question),
   ]);
   return [
-    ...bookings.map(({ key, takenFrom, takenUntil }) => ({
+    ...bookings.map(({ key, takenFrom, takenUntil, pieces }) => ({
       id: key,
       of: 'BOOKING' as const,
       start: takenFrom as Instant,
       end: takenUntil as Instant,
+      pieces: Number(pieces ?? 1),
     })),
     ...blocks,
   ].reduce(withBlock, emptyCalendar);

@@ -74,7 +74,10 @@ export const assetShape = defineDocument(
       }),
       'The present downtime.',
     ),
-    dueBackAt: nullable(instantSchema, 'When its present user has to return it. Null if nobody has it.'),
+    dueBackAt: nullable(
+      instantSchema,
+      'When its present user has to return it, or the first of several. Null if nobody has it.',
+    ),
     maintenancePlan: nullable(maintenancePlan, 'Null if none was made.'),
     lastMaintenanceId: managersOnly(nullable(idSchema), 'The record of maintenance that can be withdrawn.'),
     waiting: described(count, 'How many places on its waitlist are taken.'),

@@ -59,11 +59,12 @@ export interface AssetDetails extends DocumentOf<typeof assetFileShape> {
   readonly since: number;
   /** Whether members or others were asked to fund it. */
   readonly isFunded: boolean;
-  /** The opening hours, each with the time from which they applied. */
+  /** The opening hours and the number of pieces, each with the time from which they applied. */
   readonly openings: readonly {
     readonly from: Instant;
     readonly hours: readonly Opening[];
     readonly canBeKeptOvernight?: true;
+    readonly pieces?: number;
   }[];
   /**
    * The length of the longest booking in milliseconds. A search for bookings in a period has to begin this much

@@ -1,5 +1,5 @@
 // Reads the data from which an asset's statement for a period is computed.
-import type { Period } from '@jointly/indicators';
+import type { Period, PeriodOfPieces } from '@jointly/indicators';
 import type { BookingStatus } from '@jointly/domain';
 import type { Instant } from '@jointly/kernel';
 import { parseDocument } from '../documents';
@@ -17,9 +17,9 @@ export interface BookedTime {
   /** False for a use that was entered from the logbook. */
   readonly wasBooked: boolean;
   /** The time in which it occupied the asset. */
-  readonly taken: Period | undefined;
+  readonly taken: PeriodOfPieces | undefined;
   /** From hand-over to return, or until now if the asset is not back. */
-  readonly used: Period | undefined;
+  readonly used: PeriodOfPieces | undefined;
 }
 
 /** All data about the period. */
@@ -58,6 +58,7 @@ export async function periodOfAsset(
 const bookingColumns = [
   'status',
   'member',
+  'pieces',
   'start',
   'takenFrom',
   'takenUntil',
@@ -77,8 +78,8 @@ async function bookedTimes(reader: Reader<typeof sharedAssets>, question: Calend
     member: row.member === 1,
     start: row.start as Instant,
     wasBooked: row.enteredAt === null,
-    taken: toPeriod(row.takenFrom, row.takenUntil),
-    used: toPeriod(row.usedFrom, row.status === 'IN_USE' ? question.now : row.usedUntil),
+    taken: toPeriod(row.takenFrom, row.takenUntil, row.pieces),
+    used: toPeriod(row.usedFrom, row.status === 'IN_USE' ? question.now : row.usedUntil, row.pieces),
   }));
 }
 
@@ -88,9 +89,9 @@ async function bookedTimes(reader: Reader<typeof sharedAssets>, question: Calend
 const bookingsInUse = (reader: Reader<typeof sharedAssets>, { asset, period }: CalendarQuestion) =>
   reader.from('bookings', { asset, status: 'IN_USE' }).where('start', '<', period.until);
 
-const toPeriod = (from: unknown, until: unknown): Period | undefined =>
+const toPeriod = (from: unknown, until: unknown, pieces: unknown): PeriodOfPieces | undefined =>
   typeof from === 'string' && typeof until === 'string'
-    ? { from: from as Instant, until: until as Instant }
+    ? { from: from as Instant, until: until as Instant, ...(typeof pieces === 'number' && { pieces }) }
     : undefined;
 
 /** Returns entries in the order of time. */

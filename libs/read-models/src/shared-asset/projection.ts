@@ -33,7 +33,7 @@ const folds: FoldsInto<AssetTables, SharedAssetEvent> = {
 /** The read model of shared assets: their calendars, readings, bills and costs. */
 export const sharedAssets = defineProjection({
   name: 'shared-assets',
-  foldVersion: 13,
+  foldVersion: 14,
   categories: [sharedAsset.category, funding.category],
   aggregates: [sharedAsset],
   tables,

@@ -1,6 +1,16 @@
 import { sql } from 'kysely';
 import type { Period } from '@jointly/indicators';
-import { freeSlots, freeSpans, type Schedule, type Slot, periodEnd, withBlock, withPauses } from '@jointly/domain';
+import {
+  freeSlots,
+  freeSpans,
+  listFreePieces,
+  type Pieces,
+  type Schedule,
+  type Slot,
+  periodEnd,
+  withBlock,
+  withPauses,
+} from '@jointly/domain';
 import { latest, ifSet, type Instant, type PersonId } from '@jointly/kernel';
 import type { LogTime } from '../facts';
 import type { Page, PageRequest } from '../paging';
@@ -25,7 +35,7 @@ export interface FreeSlotSearch extends FreeSpanSearch {
   readonly count: number;
 }
 
-export interface FreeSpanSearch extends Period {
+export interface FreeSpanSearch extends Period, Pieces {
   /** The current time. Times in the past or too far ahead can't be booked. */
   readonly now: Instant;
 }
@@ -77,6 +87,12 @@ export class SharedAssetQueries {
     return schedule ? [...freeSpans(schedule, search)] : [];
   }
 
+  /** All free time with the number of free pieces, the earliest first. */
+  async freePieces(id: string, search: FreeSpanSearch): Promise<ReturnType<typeof listFreePieces>> {
+    const schedule = await this.schedule(id, search);
+    return schedule ? listFreePieces(schedule, search) : [];
+  }
+
   /**
    * Collects what a search for free time needs: the rules and the occupied times. Returns undefined for an asset that
    * can't be booked, because it is unknown, not in service, or due for maintenance.
@@ -90,15 +106,15 @@ export class SharedAssetQueries {
     const { now } = search;
     const { start: from, end: until } = withPauses({ start: search.from, end: search.until }, rules);
     const takenTimes = await takenTime(this.reader, questionAbout(details, { from, until }, now));
-    // An overdue asset is not offered for the rest of the day.
-    const isOverdue = dueBackAt !== null && dueBackAt < now;
-    const overdueBlock = { id, of: 'BOOKING', start: now, end: periodEnd('DAY', now, timeZone) } as const;
-    return {
-      rules,
-      timeZone,
-      calendar: isOverdue ? withBlock(takenTimes, overdueBlock) : takenTimes,
-      ...ifSet({ downtime }),
-    };
+    // Overdue pieces are not offered for the rest of the day.
+    const uses =
+      dueBackAt && dueBackAt < now ? await this.reader.find('bookings', { asset: id, status: 'IN_USE' }) : [];
+    const overdueBlocks = uses
+      .filter(({ end }) => end < now)
+      .map(
+        ({ pieces = 1 }) => ({ id, of: 'BOOKING', start: now, end: periodEnd('DAY', now, timeZone), pieces }) as const,
+      );
+    return { rules, timeZone, calendar: overdueBlocks.reduce(withBlock, takenTimes), ...ifSet({ downtime }) };
   }
 
   /**

@@ -8,9 +8,20 @@ import {
   utilisationShape,
   type CostAccount,
   type Period,
+  type PeriodOfPieces,
 } from '@jointly/indicators';
 import { depreciation, findStartOfSharing, openings } from '@jointly/domain';
-import { Decimal, earliest, instantSchema, latest, money, described, sumMinor, type Money } from '@jointly/kernel';
+import {
+  Decimal,
+  earliest,
+  ifSet,
+  instantSchema,
+  latest,
+  money,
+  described,
+  sumMinor,
+  type Money,
+} from '@jointly/kernel';
 import type { LogTime } from '../facts';
 import { defineDocument, type DocumentOf } from '../document';
 import type { AssetDocument, LedgerRow } from './documents';
@@ -41,11 +52,16 @@ export function buildStatement(
   at: LogTime,
 ): AssetStatement {
   const { period, bookings, maintenance, downtime, ledger } = periodData;
-  const runs = periodData.runs.filter(({ completed }) => completed);
+  // A joint run takes all pieces.
+  const allRuns = periodData.runs.map((run) => ({
+    ...run,
+    ...ifSet({ pieces: details.openings.findLast(({ from }) => from <= run.from)?.pieces }),
+  }));
+  const runs = allRuns.filter(({ completed }) => completed);
   const uses = bookings
     .flatMap(({ used, member }) => (used ? [{ ...used, member }] : []))
     .filter(({ from, until }) => from < period.until && until > period.from);
-  const bookedTimes = [...bookings.flatMap(({ taken }) => taken ?? []), ...periodData.runs];
+  const bookedTimes = [...bookings.flatMap(({ taken }) => taken ?? []), ...allRuns];
   const openTimes = openingTimes(asset, details, period, uses);
   const dueBookings = countDueBookings(bookings, period);
   const usage = utilisation(
@@ -76,21 +92,24 @@ function openingTimes(
   { openings: versions }: AssetDetails,
   period: Period,
   uses: readonly Period[],
-): Period[] {
+): PeriodOfPieces[] {
   const { rules, timeZone, commissionedAt, retiredAt } = asset;
   if (commissionedAt === null) return [];
   const first = latest(commissionedAt, period.from);
   const last = earliest(retiredAt ?? period.until, period.until);
-  return versions.flatMap(({ from, hours, canBeKeptOvernight }, index) => {
+  return versions.flatMap(({ from, hours, canBeKeptOvernight, pieces }, index) => {
     // The first opening hours apply from commissioning on.
     const start = index === 0 ? first : latest(from, first);
     const end = earliest(versions[index + 1]?.from ?? last, last);
     if (start >= end) return [];
     const openSlots = openings({ rules: { ...rules, openingHours: [...hours] }, timeZone }, { start, end });
     const openTimes = [...openSlots].map((slot) => ({ from: slot.start, until: slot.end }));
-    if (!canBeKeptOvernight) return openTimes;
-    const keptTimes = uses.map((use) => ({ from: latest(use.from, start), until: earliest(use.until, end) }));
-    return [...openTimes, ...keptTimes.filter((time) => time.from < time.until)];
+    const keptTimes = (canBeKeptOvernight ? uses : []).map((use) => ({
+      from: latest(use.from, start),
+      until: earliest(use.until, end),
+    }));
+    const times = [...openTimes, ...keptTimes.filter((time) => time.from < time.until)];
+    return times.map((time) => ({ ...time, ...ifSet({ pieces }) }));
   });
 }
 

@@ -21,6 +21,7 @@ export const tables = {
       status: 'status',
       series: ({ seriesId = null }) => seriesId,
       member: ({ member }) => (member ? 1 : 0),
+      pieces: ({ pieces = null }) => pieces,
       start: 'start',
       end: 'end',
       // When it occupies the asset. This differs from its start and end if the asset was handed over or returned early.
@@ -76,6 +77,7 @@ type BookingColumn =
   | 'status'
   | 'series'
   | 'member'
+  | 'pieces'
   | 'start'
   | 'end'
   | 'takenFrom'

@@ -44,10 +44,11 @@ function calculateTaxIn(minor: number, version: Version | undefined, memberId: s
  */
 function splitReduction(minor: number, version: Version | undefined, memberId: string) {
   const kindOfTurnover = version?.settlement === 'BILLED' && version.isTurnover ? version.kind : undefined;
+  const tax = calculateTaxIn(minor, version, memberId);
   return {
-    tax: calculateTaxIn(minor, version, memberId),
+    tax,
     income: kindOfTurnover === 'CAMPAIGN' ? minor : 0,
-    use: kindOfTurnover === 'MACHINE' ? minor : 0,
+    use: kindOfTurnover === 'MACHINE' ? minor - tax : 0,
   };
 }
 

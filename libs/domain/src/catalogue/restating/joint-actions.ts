@@ -1,11 +1,19 @@
 // These commands replace a whole entry of a purchase, a shared asset or a sale. If one of the `fields` is left out, as
 // by an older program, it keeps the value that `findEarlier` finds.
-import { Decimal, later, millisecondsBetween } from '@jointly/kernel';
+import { Decimal, later, latest, millisecondsBetween } from '@jointly/kernel';
 import { BuyAtKnownPrice } from '../../kinds/bulk-purchase/known-price/buy';
 import { ChangeTerms, RecordDelivery, RecordInvoice, type Terms } from '../../kinds/bulk-purchase';
 import { prepaymentRefusal } from '../../kinds/bulk-purchase/commands/pooling/open';
 import { RecordSaleLotResult } from '../../kinds/joint-sale';
-import { ChangeAccessRules, DeclareHireBaseline, RecordAcquisition } from '../../kinds/shared-asset';
+import {
+  ChangeAccessRules,
+  DeclareHireBaseline,
+  RecordAcquisition,
+  RecordAssetCost,
+  RecordPastUse,
+  SetTariff,
+  tariffAt,
+} from '../../kinds/shared-asset';
 import { ifExisting, keeps } from './keeping';
 
 /**
@@ -66,6 +74,23 @@ export const ofAssets = [
       // A new price of hiring follows the latest one with the same basis.
       return corrects ? rates?.get(corrects) : rates?.maxBy((rate) => rate.verifiedAt ?? rate.correctsFrom ?? now);
     },
+  }),
+  keeps(SetTariff, {
+    fields: ['taxRate'],
+    findEarlier(state, { now, data: { corrects, startsAt = now } }) {
+      const asset = ifExisting(state);
+      return corrects
+        ? asset?.tariffs.find(({ tariffId }) => tariffId === corrects)
+        : asset && tariffAt(asset, latest(startsAt, now));
+    },
+  }),
+  keeps(RecordAssetCost, {
+    fields: ['reclaimedTax'],
+    findEarlier: (asset, { data: { corrects = '' } }) => ifExisting(asset)?.costs.get(corrects),
+  }),
+  keeps(RecordPastUse, {
+    fields: ['pieces'],
+    findEarlier: (asset, { data: { corrects = '' } }) => ifExisting(asset)?.bookings.get(corrects),
   }),
   keeps(RecordAcquisition, {
     fields: ['donated'],

@@ -179,7 +179,18 @@ export type RecordedActionEvent = EventOf<typeof import('./events')>;
 /** The fields of a version from which its results follow. A version that waits has them too. */
 export type CountedVersion = Pick<
   RecordVersion,
-  'recordId' | 'kind' | 'happenedAt' | 'settlement' | 'rows' | 'total' | 'tax' | 'commission' | 'isHard' | 'parts'
+  | 'recordId'
+  | 'kind'
+  | 'happenedAt'
+  | 'settlement'
+  | 'rows'
+  | 'total'
+  | 'tax'
+  | 'costs'
+  | 'commission'
+  | 'isHard'
+  | 'isOwnMachine'
+  | 'parts'
 >;
 
 /** An approved version of a record. */

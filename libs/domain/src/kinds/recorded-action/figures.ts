@@ -46,7 +46,7 @@ function fieldsOfKindRefusal(statement: RecordStatement): Refusal | undefined {
     refuseUnless('CAMPAIGN', 'grant', statement.grant) ??
     refuseUnless('MACHINE', 'machineId', statement.machineId) ??
     refuseUnless('PURCHASE', 'purchaseFee', statement.purchaseFee) ??
-    refuseUnless('PURCHASE', 'salesTax', statement.salesTax) ??
+    refuseUnless('PURCHASE', 'salesTax', kind !== 'MACHINE' && statement.salesTax) ??
     findFirstRefusal(rows, ({ usedAt }, index) => refuseUnless('MACHINE', `rows.${index}.usedAt`, usedAt)) ??
     findFirstRefusal(rows, ({ taxRate }, index) => refuseUnless('PURCHASE', `rows.${index}.taxRate`, taxRate))
   );

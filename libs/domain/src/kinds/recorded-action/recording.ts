@@ -196,7 +196,7 @@ const proposeRecord = needsApprovals(
     description:
       'A coordinator or treasurer records a purchase, a sale, a campaign or a month of a machine that has happened, or corrects such a record. Once another person has approved it, it counts in the results of its own day. It adds nothing to reliability.',
     input: objectSchema(fields),
-    foundByServer: ['clusterId', 'partyMemberId'],
+    foundByServer: ['clusterId', 'partyMemberId', 'isOwnMachine'],
     stream: ({ association, data }) => recordedActionStream(association, data.corrects ?? deriveRecordId(data)),
     lookups: (command) => ({ ...withCluster(command), ...withCreditor(command) }),
     policies: [

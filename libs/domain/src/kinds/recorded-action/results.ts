@@ -12,6 +12,7 @@ import {
   type SaleProceeds,
 } from '@jointly/kernel';
 import type { ResultTable } from '../../framework/fact-table';
+import { prorate } from '../../parts/tax';
 import {
   actionOf,
   findBaseline,
@@ -39,10 +40,22 @@ function stateResults(before: RecordedActionState, event: RecordedActionEvent, r
     listMemberFacts(counted, { action, enterprise }, at),
   );
   facts.push(...stateLosses(before, event, record));
+  if (counted?.isOwnMachine ?? findCurrentVersion(before)?.isOwnMachine)
+    facts.push(stateOwnIncome(counted, action, at));
   const proceeds = describeProceeds(record.current);
   if (!isEqual(proceeds, describeProceeds(findCurrentVersion(before))))
     facts.push({ fact: 'proceeds', action, at, ...proceeds });
   return event.type === 'JointActionRecorded' ? [{ fact: 'happened', action, at }, ...facts] : facts;
+}
+
+/** What members pay for the group's own machine stays in the group. The machine's costs count in its own books. */
+function stateOwnIncome(version: CountedVersion | undefined, action: ActionRef, at: Instant): ResultFact {
+  const { parts = [], costs } = version?.isOwnMachine ? version : {};
+  const sumAmounts = (some: CountedVersion['parts']) => sumBy(some, ({ amount }) => amount.minor);
+  const total = sumAmounts(parts);
+  // The `costs` beside the amount, such as transport, went to outsiders.
+  const income = total && prorate(total - (costs?.minor ?? 0), sumAmounts(parts.filter(isCounted)), total);
+  return { fact: 'borne', action, at, id: 'own machine', minor: 0 - income };
 }
 
 const listMemberFacts = (
@@ -64,6 +77,7 @@ export function foreseeRecordResults(version: CountedVersion): ResultFact[] {
     { fact: 'happened', action, at },
     ...parts.flatMap(({ enterpriseId: enterprise }) => listMemberFacts(version, { action, enterprise }, at)),
     { fact: 'proceeds', action, at, ...proceeds },
+    stateOwnIncome(version, action, at),
     // The accounts will state these two for a billed record.
     { fact: 'borne', action, at, id: 'fee', minor: -sumBy(parts, ({ fee }) => fee?.minor ?? 0) },
     { fact: 'owedByBuyer', action, id: 'invoice', open: owedByBuyer, lost: 0 },

@@ -72,6 +72,9 @@ export const recordStatementFields = {
   partyName: optional(nameSchema, 'The name of a supplier or buyer who is not registered. It can’t be erased later.'),
   partyMemberId: optional(enterpriseIdSchema, 'The member that was itself the supplier or the buyer.'),
   machineId: optional(idSchema, 'The machine, if it is registered here. Such a record can’t be billed.'),
+  isOwnMachine: optionalFlag(
+    'Set if the group earns the income of that machine, and the record names no supplier. Its `amount` is then the group’s gain, and lowers no saving.',
+  ),
   reference: optional(nameSchema, 'The number of the invoice.'),
   unit: optional(textSchema(20), 'The unit of the quantities, such as kg or h.'),
   amount: optional(
@@ -89,7 +92,7 @@ export const recordStatementFields = {
   ),
   salesTax: optional(
     shareSchema,
-    'For a purchase, if it is billed: the association’s own rate of tax. Above zero, it taxes the fee, gets `tax` back, and owes the tax in the members’ bills. The pages preset the rule of this name.',
+    'For a purchase or a machine, if it is billed: the association’s own rate of tax. Above zero, it taxes the fee, gets `tax` back, and owes the tax in the members’ bills. The pages preset the rule of this name.',
   ),
   commission: optional(amountSchema, 'For a billed sale: what the association keeps of the proceeds, for its reserve.'),
   isTurnover: optional(

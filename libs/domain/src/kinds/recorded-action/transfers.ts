@@ -14,13 +14,14 @@ type OwnShare = Partial<Record<(typeof transferPurposes)[number], number>>;
 /** The amounts are in minor units. */
 export function calculateOwnShare(statement: RecordStatement | undefined, currency: Currency): OwnShare {
   if (statement?.settlement !== 'BILLED') return {};
-  if (statement.isTurnover) return { [statement.kind]: calculateRecordTotal(statement, currency).minor };
   const shares = calculateRecordShares(statement, currency);
-  const fee = sumBy(shares, (share) => share.fee?.minor ?? 0);
   const statedTax = statement.tax?.minor ?? 0;
-  if (statement.kind === 'SALE') return { FEE: fee, TAX: statedTax };
-  if (getBillingTerms(statement).salesTax === undefined) return { FEE: fee };
-  return { FEE: fee, TAX: sumBy(shares, ({ tax }) => tax.minor), RECOVERED_TAX: statedTax };
+  const isRegistered = getBillingTerms(statement).salesTax !== undefined;
+  const taxes = isRegistered && { TAX: sumBy(shares, ({ tax }) => tax.minor), RECOVERED_TAX: statedTax };
+  const turnover = calculateRecordTotal(statement, currency).minor - (isRegistered ? statedTax : 0);
+  if (statement.isTurnover) return { [statement.kind]: turnover, ...taxes };
+  const fee = sumBy(shares, (share) => share.fee?.minor ?? 0);
+  return statement.kind === 'SALE' ? { FEE: fee, TAX: statedTax } : { FEE: fee, ...taxes };
 }
 
 /**

@@ -1,21 +1,23 @@
 // What happens to a shared asset, such as a machine that members book, at fixed times and without a command. Requests
 // lapse, returns become overdue, and maintenance falls due. A deadline's name is its kind and an id, such as
 // `overdue:<bookingId>`.
+import { minBy } from 'es-toolkit';
 import { daysAfter, orThrow, type Deadline, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { requireExisting } from '../../framework/existing';
 import { bookingFeeEvents, billEvents } from './rules/billing';
 import { depreciationEvents, depreciationDue } from './rules/depreciation-entries';
 import type { SharedAssetEvent } from './events';
+import type { Slot } from './events/schemas';
 import { bookingDisplacedEvent, withPromotions } from './rules/freeing';
 import { allActForEnterprise, countDowntimeMinutes } from './state/downtimes';
 import { isUnderway } from './state/phase';
 import { joiningEndedEvent } from './rules/runs';
-import { nextFreeSlots } from './rules/slots';
+import { nextFreeSlots } from './rules/free-times';
 import type { Asset, Booking, SharedAssetState } from './state/asset';
 import { upkeepDeadlines, maintenanceDueEvents } from './rules/upkeep';
-import { bookingIds, currentUse, firstDay, minutesOf } from './state/bookings';
-import { findOtherUse } from './rules/excuses';
+import { bookingIds, firstDay, minutesOf } from './state/bookings';
+import { holdTooMany, listUsesInHand, listUsesInTheWay } from './state/pieces';
 import { findContinuation, findUseToContinue } from './rules/extension';
 import { invoiceDue, invoiceEvent } from './rules/monthly-invoice';
 import { requireUsage } from './state/usage';
@@ -129,24 +131,36 @@ function bookingDeadlineEvents(asset: Asset, booking: Booking, kind: Kind, now: 
 /** An asset's rules can bill the booked time if nobody records a hand-over. Such a use is "as booked". */
 const asBooked = { condition: 'GOOD', isAsBooked: true } as const;
 
+/** Finds the use that was due back first, if others still have the booking's pieces, or had them while it waited. */
+function findLateUse(asset: Asset, booking: Booking, waitingPeriod: Slot): Booking | undefined {
+  // A use as booked ends by itself, at this very moment if that is the booking's start.
+  const isOver = ({ usage, end }: Booking) => usage?.isAsBooked && end <= booking.start;
+  const overIds = listUsesInHand(asset)
+    .filter(isOver)
+    .map(({ bookingId }) => bookingId);
+  const rest = { ...asset, bookings: asset.bookings.deleteAll(overIds) };
+  const inHand = listUsesInHand(rest);
+  const uses = holdTooMany(rest, booking, inHand) ? inHand : listUsesInTheWay(rest, booking, waitingPeriod);
+  const lateUses = uses.filter(({ usage }) => !usage?.isAsBooked);
+  return minBy(lateUses, ({ bookingId }) => Date.parse(getOrThrow(asset.bookings, bookingId).end));
+}
+
 /**
  * What happens to a booking whose asset was not handed over in time. Nobody misses an asset that was not there: the
  * booking is displaced if the previous user returned it late, or if somebody outside the booking's enterprise reported a
  * downtime. Otherwise it is a no-show, unless the booked time counts as used.
  */
 function missedHandOverEvents(asset: Asset, booking: Booking, now: Instant): SharedAssetEvent[] {
-  const { start, end } = booking;
+  const { start } = booking;
   const ids = bookingIds(asset, booking);
   const waitingPeriod = { start, end: booking.noShowAt };
-  const alternatives = nextFreeSlots(asset, start, end, now);
+  const alternatives = nextFreeSlots(asset, booking, now);
   const { downtime } = asset;
   const isReportedByOthers = downtime !== undefined && !allActForEnterprise(asset, booking, downtime.reporters);
   if (isReportedByOthers || countDowntimeMinutes(asset, booking, waitingPeriod) > 0)
     return [bookingDisplacedEvent(asset, booking, 'DOWNTIME', downtime?.downtimeId, alternatives)];
-  const previousUse = currentUse(asset) ?? findOtherUse(asset, booking, waitingPeriod);
-  // A use as booked ends at this very moment at the latest.
-  if (previousUse && !requireUsage(previousUse).isAsBooked)
-    return [bookingDisplacedEvent(asset, booking, 'LATE_RETURN', previousUse.bookingId, alternatives)];
+  const previousUse = findLateUse(asset, booking, waitingPeriod);
+  if (previousUse) return [bookingDisplacedEvent(asset, booking, 'LATE_RETURN', previousUse.bookingId, alternatives)];
   if (booking.isBilledAsBooked)
     return [{ type: 'AssetHandedOver', data: { ...ids, ...asBooked, at: start, countsAsKept: true } }];
   return [{ type: 'BookingMissed', data: ids }, ...bookingFeeEvents(asset, booking, 'NO_SHOW', now)];

@@ -122,16 +122,16 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
       leftOut: ['corrects'],
       effects: ({ corrects }) => ({ isCorrection: corrects && true }),
       before: ({ corrects = '' }, { costs }) => {
-        const { category, variable, amount, incurredAt, supplierId } = costs.get(corrects) ?? {};
-        return { category, variable, amount, incurredAt, supplierId };
+        const { category, variable, amount, reclaimedTax, incurredAt, supplierId } = costs.get(corrects) ?? {};
+        return { category, variable, amount, reclaimedTax, incurredAt, supplierId };
       },
     },
     BookingRequested: { leftOut: standingTerms },
     BookingPromoted: {
       leftOut: ['requestedBy'],
       effects: ({ bookingId }, { bookings }) => {
-        const { start, end, expectedCharge } = bookings.get(bookingId) ?? {};
-        return { start, end, expectedCharge };
+        const { start, end, pieces, expectedCharge } = bookings.get(bookingId) ?? {};
+        return { start, end, pieces, expectedCharge };
       },
     },
     AcquisitionRecorded: {
@@ -207,8 +207,8 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
         return { bookingId: undefined, ...release, ...describeBookingPrice(asset, paper) };
       },
       before: ({ bookingId }, { bookings }) => {
-        const { start, end } = bookings.get(bookingId as string) ?? {};
-        return { start, end };
+        const { start, end, pieces } = bookings.get(bookingId as string) ?? {};
+        return { start, end, pieces };
       },
     },
     ExtendBooking: {
@@ -230,8 +230,8 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
     },
     VoidAssetCost: {
       effects: ({ costId }, { costs }) => {
-        const { category, amount, incurredAt, supplierId } = costs.get(costId as string) ?? {};
-        return { costId: undefined, category, amount, incurredAt, supplierId };
+        const { category, amount, reclaimedTax, incurredAt, supplierId } = costs.get(costId as string) ?? {};
+        return { costId: undefined, category, amount, reclaimedTax, incurredAt, supplierId };
       },
     },
     RetireAsset: { before: (_, { sale }) => ({ salePrice: sale?.salePrice, buyerId: sale?.buyerId }) },
@@ -250,8 +250,8 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
     },
     ConfirmBooking: {
       effects: ({ bookingId }, { bookings }) => {
-        const { start, end, expectedCharge } = bookings.get(bookingId as string) ?? {};
-        return { start, end, expectedCharge };
+        const { start, end, pieces, expectedCharge } = bookings.get(bookingId as string) ?? {};
+        return { start, end, pieces, expectedCharge };
       },
     },
     CorrectUse: {

@@ -9,7 +9,12 @@ import type { RecordedSharedAssetEvent, SharedAssetEvent } from './events';
 import { calculateNetBill, classifyBaseline } from './facts/usage';
 import { isBillForNoUse } from './rules/billing';
 import type { Asset, UninvoicedUse } from './state/asset';
-import { calculateBillDifference, calculateOwnersDifference, usesOfNextInvoice } from './state/uninvoiced';
+import {
+  calculateBillDifference,
+  calculateOwnersDifference,
+  calculateTaxDifference,
+  usesOfNextInvoice,
+} from './state/uninvoiced';
 
 type UseEvent = RecordedSharedAssetEvent<'UseCorrected' | 'UseCorrectedFromLogbook' | 'UseEntered' | 'UseConfirmed'>;
 
@@ -86,7 +91,11 @@ function comparedUse(
     class: classifyBaseline(asset, baselineId, basis),
     minor: cost.minor,
   }));
-  const amounts = { bill: amount.minor, compared: calculateNetBill(asset, data).minor };
+  const amounts = {
+    bill: amount.minor,
+    compared: calculateNetBill(asset, data).minor,
+    ...ifSet({ owedTax: data.tax?.minor }),
+  };
   return [{ fact: 'compared', action: toActionPart(asset, bookingId), enterprise, ...amounts, baselines, at }];
 }
 
@@ -95,7 +104,12 @@ function accruedFact(asset: Asset, bill: RecordedSharedAssetEvent<'UsageBilled'>
   const { bookingId, enterpriseId: enterprise, chargeId: id } = bill;
   const rent = calculateOwnersDifference(bill);
   const action = toActionPart(asset, bookingId);
-  return { fact: 'accrued', action, enterprise, id, minor: calculateBillDifference(bill), rent, at } as const;
+  const amounts = {
+    minor: calculateBillDifference(bill),
+    rent,
+    ...ifSet({ tax: calculateTaxDifference(bill) || undefined }),
+  };
+  return { fact: 'accrued', action, enterprise, id, ...amounts, at } as const;
 }
 
 /**

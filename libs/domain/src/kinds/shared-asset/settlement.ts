@@ -1,4 +1,5 @@
-import { ifSet, money, negateMoney, partId, subtractMoney } from '@jointly/kernel';
+import { sumBy } from 'es-toolkit';
+import { ifSet, money, negateMoney, partId, subtractMoney, type Money } from '@jointly/kernel';
 import { defineSettlement } from '../../accounts/settlement/trade-day';
 import type { Action } from '../../accounts/events';
 import {
@@ -58,15 +59,16 @@ export const assetSettlementProcess = defineSettlement<SharedAssetEvent>('asset-
     const correction = replaces && { amount: subtractMoney(amount, replaces), corrects: true as const };
     return postDebt(memberParty(enterpriseId), { ...part, ...correction, ...ifSet({ revises }) });
   },
-  AssetCostRecorded: ({ data }) => (data.awaitsApproval ? [] : postCost(data, 'cost')),
-  AssetCostApproved: ({ data }) => postCost(data, 'cost'),
-  AssetCostVoided: ({ data: { assetId, costId: undoes, supplierId } }) =>
-    postCancellation(creditor(assetAction(assetId), supplierId), {
-      itemId: `${undoes}_void`,
-      action: assetAction(assetId),
-      undoes,
-      isVoid: true,
-    }),
+  AssetCostRecorded: ({ data }) => (data.awaitsApproval ? [] : postRunningCost(data)),
+  AssetCostApproved: ({ data }) => postRunningCost(data),
+  AssetCostVoided: ({ data }) => {
+    const { assetId, costId: undoes, supplierId } = data;
+    const cancellation = { itemId: `${undoes}_void`, action: assetAction(assetId), undoes, isVoid: true as const };
+    return [
+      ...postCancellation(creditor(assetAction(assetId), supplierId), cancellation),
+      ...(data.awaitsApproval ? [] : postReclaimedTax(data, '_tax_void', data.reclaimedTax)),
+    ];
+  },
 });
 
 const kind = 'sharedAsset';
@@ -75,10 +77,11 @@ const assetAction = (id: string, part?: string): Action => ({ kind, id, ...ifSet
 /**
  * Posts the charge for a use. A corrected bill posts only the difference: an increase gets a new due date, and a
  * reduction counts as never owed. If an enterprise owns the asset, that owner earns its part of the charge, and the
- * rest goes to the association's reserve.
+ * rest goes to the association's reserve. `tax` is what the charge adds to the tax that the association owes.
  */
 function postUseCharge(
   bill: Omit<RecordedSharedAssetEvent<'UsageBilled'>['data'], 'quantity' | 'minimumApplied' | 'baselines'>,
+  tax = money(0, bill.amount.currency),
 ): Reaction[] {
   const { assetId, bookingId, enterpriseId, chargeId, dueAt, amount, owner, replaces, revises } = bill;
   const action = assetAction(assetId, bookingId);
@@ -94,11 +97,13 @@ function postUseCharge(
   };
   // Members can get back a part of the surplus in proportion to their use. What others pay is plain income.
   const incomeAccount = bill.member ? 'use' : 'income';
-  if (!owner) return postDebt(memberParty(enterpriseId), { ...charge, against: incomeAccount });
+  const postTax = (to: string) => postTransfer({ itemId: `${chargeId}_tax`, action, amount: tax, against: 'tax', to });
+  if (!owner)
+    return [...postDebt(memberParty(enterpriseId), { ...charge, against: incomeAccount }), ...postTax(incomeAccount)];
 
   const ownersPart = replaces ? subtractMoney(owner.amount, replaces.ownersAmount) : owner.amount;
   const undoes = replaces && ownersPartId(replaces.chargeId);
-  const associationsPart = subtractMoney(difference, ownersPart);
+  const associationsPart = subtractMoney(subtractMoney(difference, tax), ownersPart);
   // In the ledger, credits are negative. So an amount that is taken from the account `reserve` increases the reserve.
   return [
     ...postDebt(memberParty(enterpriseId), charge),
@@ -110,6 +115,7 @@ function postUseCharge(
       undoes,
     }),
     ...postTransfer({ itemId: `${chargeId}_fee`, action, amount: associationsPart, against: 'reserve', to: 'action' }),
+    ...postTax('action'),
   ];
 }
 
@@ -118,7 +124,7 @@ function postUseCharge(
  * is taken off the invoice that it corrects.
  */
 function postMonthlyInvoice(bill: RecordedSharedAssetEvent<'UsesInvoiced'>['data']): Reaction[] {
-  const { billingId, corrects, total: amount, dueAt } = bill.memberInvoice;
+  const { billingId, corrects, total: amount, dueAt, taxes } = bill.memberInvoice;
   const buildChargeId = (billing: string) => partId('charge', billing, bill.enterpriseId);
   // The total of a credit note is the difference already. So the amount that it replaces is given as zero.
   const zeroAmount = money(0, amount.currency);
@@ -126,7 +132,11 @@ function postMonthlyInvoice(bill: RecordedSharedAssetEvent<'UsesInvoiced'>['data
     replaces: { chargeId: buildChargeId(corrects), amount: zeroAmount, ownersAmount: zeroAmount },
   };
   const charge = { bookingId: corrects ?? billingId, chargeId: buildChargeId(billingId), amount, dueAt };
-  return postUseCharge({ ...bill, ...charge, ...credit });
+  const tax = money(
+    sumBy(taxes, (atRate) => atRate.tax),
+    amount.currency,
+  );
+  return postUseCharge({ ...bill, ...charge, ...credit }, tax);
 }
 
 /** The cost of a run is owed to its supplier, or posted to the book's own account. */
@@ -219,6 +229,17 @@ type Cost = Pick<
   RecordedSharedAssetEvent<'AssetCostRecorded'>['data'],
   'assetId' | 'costId' | 'supplierId' | 'amount' | 'incurredAt' | 'dueAt'
 >;
+
+/** A positive amount raises the asset's costs, and the tax that the association owes. */
+const postReclaimedTax = ({ assetId, costId }: Cost, suffix: string, amount: Money | undefined): Reaction[] =>
+  amount
+    ? postTransfer({ itemId: costId + suffix, action: assetAction(assetId), amount, against: 'tax', to: 'cost' })
+    : [];
+
+const postRunningCost = (cost: Cost & { readonly reclaimedTax?: Money }): Reaction[] => [
+  ...postCost(cost, 'cost'),
+  ...postReclaimedTax(cost, '_tax', cost.reclaimedTax && negateMoney(cost.reclaimedTax)),
+];
 
 const postCost = (
   { assetId, costId: itemId, supplierId, amount, incurredAt, dueAt = incurredAt }: Cost,

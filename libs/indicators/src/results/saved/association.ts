@@ -30,20 +30,24 @@ export function buildAssociationLines(facts: StandingFacts): ResultLine[] {
   const costByTime = new Map<Instant, number>();
   // A monthly charge counts with its use. Its invoice states the same income as `borne`, so it is taken out there.
   for (const charge of facts.named('accrued')) {
-    const { invoice, minor, rent } = charge;
+    const { invoice, minor, rent, tax = 0 } = charge;
     const usedAt = facts.dateOf(charge);
-    addTo(costByTime, usedAt, rent - minor);
+    addTo(costByTime, usedAt, rent + tax - minor);
     if (!invoice) continue;
     const invoicedAt = billDates.get(invoice) ?? usedAt;
     billDates.set(invoice, invoicedAt);
-    addTo(costByTime, invoicedAt, minor - rent);
+    addTo(costByTime, invoicedAt, minor - rent - tax);
   }
   // Without a delivery, the costs of buying count with the first of them. So entering an invoice again moves none.
   const isBuying = facts.action.kind === 'bulkPurchase' || facts.action.kind === 'orderRound';
   const [firstCost] = isBuying ? facts.named('borne') : [];
-  for (const cost of facts.named('borne'))
-    if (!cost.isFinancing)
-      addTo(costByTime, billDates.get(cost.action.part) ?? facts.dateOf(firstCost ?? cost), cost.minor);
+  // The tax that mediators take off a machine's bill counts with that bill. Its id is made from that of the reduction.
+  const reductions = facts.action.kind === 'sharedAsset' ? facts.named('disputed') : [];
+  const billsByTaxId = new Map(reductions.map(({ id, action }) => [`${id}_tax`, action.part]));
+  for (const cost of facts.named('borne')) {
+    const billedAt = billDates.get(cost.action.part ?? billsByTaxId.get(cost.id));
+    if (!cost.isFinancing) addTo(costByTime, billedAt ?? facts.dateOf(firstCost ?? cost), cost.minor);
+  }
   for (const { at, minor, isGranted } of facts.named('worn')) if (!isGranted) addTo(costByTime, at, minor);
   // What a dispute took off a prepayment that no bill has used is no cost: the member would get it back anyway.
   const [firstAt] = costByTime.keys();

@@ -61,7 +61,12 @@ function chargeWear(facts: StandingFacts, fundings: readonly Funding[]): void {
 
 /** A funding for upkeep pays the costs that were not yet due when it was opened, until its money is used up. */
 function chargeUpkeep(facts: StandingFacts, fundings: readonly Funding[]): void {
-  const costs = sortBy(facts.named('upkeep'), ['at']).map((cost) => ({ ...cost, unpaid: cost.minor }));
+  // Tax that the association gets back is a negative cost, whose id is made from that of the cost.
+  const reclaimed = new Map(facts.named('borne').map(({ id, minor }) => [id, minor]));
+  const costs = sortBy(facts.named('upkeep'), ['at']).map((cost) => ({
+    ...cost,
+    unpaid: cost.minor + (reclaimed.get(`${cost.id}_tax`) ?? 0),
+  }));
   for (const funding of fundings.filter(({ isForUpkeep }) => isForUpkeep)) {
     let unspent = funding.raised;
     for (const cost of costs) {

@@ -48,8 +48,9 @@ function listRests(facts: StandingFacts, comparisons: readonly ResultLine[]): Re
   for (const use of facts.named('compared')) if (use.isSettledOutside) restAt(use, use.at).minor += use.bill;
   // A monthly charge counts with its use, and not with the invoice that posts it.
   for (const charge of facts.named('accrued')) {
-    const { enterprise, invoice, minor, at } = charge;
-    restAt(locateBill(facts, charge), at).minor += minor;
+    const { enterprise, invoice, minor, tax = 0, at } = charge;
+    // The association owes no tax before the invoice.
+    restAt(locateBill(facts, charge), at).minor += invoice ? minor : minor - tax;
     if (!invoice) continue;
     const ofInvoice = restAt({ enterprise, action: { part: invoice } }, at);
     ofInvoice.minor -= minor;
@@ -114,10 +115,16 @@ export function buildSurplusLines(facts: StandingFacts, comparisons: readonly Re
   return shares.flatMap(({ action, enterprise, at, minor, lost }) => {
     const returned = lost - minor;
     const uses = usesByMember.get(enterprise) ?? [];
-    const sumUses = (name: 'compared' | 'bill') => sumBy(uses, (use) => use[name]);
+    const income = sumBy(uses, ({ bill, owedTax = 0 }) => bill - owedTax);
     const isSaving = savers.has(enterprise) || uses.length === 0;
-    // If the member's uses were billed at 120 with 20 of tax, a returned surplus of 12 is a saving of 10.
-    const saved = isSaving ? scale(returned, sumUses('compared'), sumUses('bill')) : 0;
+    // If the member's uses were billed at 120 and passed on 20 of tax, a returned surplus of 12 is a saving of 10.
+    const saved = isSaving
+      ? scale(
+          returned,
+          sumBy(uses, ({ compared }) => compared),
+          income,
+        )
+      : 0;
     const rest = returned - saved;
     return [
       { action, enterprise, at, amounts: { costTogether: 0 - saved, uncompared: 0 - rest } },

@@ -63,7 +63,7 @@ function listBills(facts: StandingFacts, lines: readonly ResultLine[]): Change[]
  */
 const listTaxInTariff = (facts: StandingFacts): Change[] =>
   listPaidUses(facts).flatMap((use) => {
-    const tax = sumBy(facts.about(use, 'compared'), ({ bill, compared }) => bill - compared);
+    const tax = sumBy(facts.about(use, 'compared'), ({ bill, compared, owedTax = 0 }) => bill - owedTax - compared);
     if (tax === 0) return [];
     const paid = scale(tax, use.paid, use.billed);
     return { at: use.at, cost: paid, billed: tax, received: scale(tax, use.received, use.billed), paid };

@@ -8,7 +8,8 @@ import type { AssetDetails } from '../file-documents';
 import { updateAssetDetails, type AssetFolds, type EventOfType } from './update';
 import { noteReading } from './readings';
 
-const toOpenings = ({ openingHours, canBeKeptOvernight }: AccessRules) => ({
+const toOpenings = ({ openingHours, canBeKeptOvernight, pieces = 1 }: AccessRules) => ({
+  ...(pieces > 1 && { pieces }),
   hours: openingHours,
   ...(canBeKeptOvernight && { canBeKeptOvernight }),
 });

@@ -30,22 +30,22 @@ export const ownershipFolds = {
       voidedAt: null,
       since: sequence,
     });
-    enterCost(event.data, cost.amount.minor, tables);
+    enterCost(event.data, 1, tables);
   },
   AssetCostApproved: ({ data }, tables) => {
     tables.costs.update(data.costId, { awaitsApproval: false });
-    enterCost(data, data.amount.minor, tables);
+    enterCost(data, 1, tables);
   },
   AssetCostVoided: (event, tables) => {
     const { data, occurredAt: voidedAt } = event;
     tables.costs.update(data.costId, { voidedAt });
     // The cost is deducted from the period in which it was incurred.
-    enterCost(data, -data.amount.minor, tables);
+    enterCost(data, -1, tables);
   },
 } satisfies AssetFolds;
 
 /**
- * Adds a cost to the ledger, or deducts it if `minor` is negative. A cost that waits for approval was never added, so
+ * Adds a cost to the ledger, without reclaimed tax, or deducts it if `sign` is -1. A cost that waits for approval was never added, so
  * voiding it deducts nothing.
  */
 const enterCost = (
@@ -56,7 +56,7 @@ const enterCost = (
     incurredAt,
     ...otherFields
   }: EventOfType<'AssetCostRecorded' | 'AssetCostApproved'>['data'],
-  minor: number,
+  sign: 1 | -1,
   { ledger }: AssetTables,
 ): void => {
   if ('awaitsApproval' in otherFields) return;
@@ -68,7 +68,7 @@ const enterCost = (
     enterprise: null,
     member: null,
     reference: costId,
-    minor,
+    minor: sign * (otherFields.amount.minor - (otherFields.reclaimedTax?.minor ?? 0)),
     units: null,
   });
 };

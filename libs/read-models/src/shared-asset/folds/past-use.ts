@@ -62,7 +62,7 @@ function noteReadings(event: EventOfType<'UseEntered' | 'UseConfirmed'>, tables:
 
 /** Makes the booking for a use from the logbook. Nobody booked this use, so the booking starts out as returned. */
 function toBooking({ data, recordedAt, sequence: since, metadata }: EventOfType<'UseEntered'>): BookingDocument {
-  const { bookingId: id, assetId, enterpriseId, member, start, end, readings, isInvoicedMonthly } = data;
+  const { bookingId: id, assetId, enterpriseId, member, start, end, readings, isInvoicedMonthly, pieces } = data;
   const toExchangeFields = (meterReading?: MeterReading) =>
     ({
       ...toReadingFields(meterReading),
@@ -74,7 +74,7 @@ function toBooking({ data, recordedAt, sequence: since, metadata }: EventOfType<
   const entry = { enteredAt: recordedAt, requestedAt: recordedAt, changedAt: recordedAt, movedAt: recordedAt, since };
   return {
     ...notUsedYet,
-    ...ifSet({ isInvoicedMonthly }),
+    ...ifSet({ isInvoicedMonthly, pieces }),
     ...times,
     ...entry,
     id,

@@ -1,4 +1,5 @@
 // Keeps bookings up to date from the hand-over of the asset to the bill.
+import { calculateNetHire } from '@jointly/domain';
 import { Decimal, earliest, latest, type Instant } from '@jointly/kernel';
 import { dataWithSealPlaces, documentsUnchanged } from '../../documents';
 import type { BillDocument } from '../booking-documents';
@@ -49,7 +50,7 @@ export const usageFolds = {
     });
     // Only the difference is entered, at the time of the correction. So the sums of past periods do not change.
     const units = countUnits(billed.interval).minus(countUnits(billBefore?.interval));
-    const addedAmount = billed.amount.minor - (replaces?.amount.minor ?? 0);
+    const addedAmount = calculateNetHire(billed) - (replaces ? calculateNetHire(replaces) : 0);
     appendToLedger(event, 'USE', addedAmount, units, tables);
   },
   UseComparedAgain: (event, tables) =>

@@ -26,12 +26,14 @@ import {
   rulesVersionSchema,
   slotSchema,
   billingChoices,
+  piecesField,
 } from './schemas';
 import { confirmedBySchema, displacementCauseSchema } from './enums';
 
 /** The fields that the event of a request and the read model of a booking have in common. */
 export const bookingFields = {
   ...slotSchema.properties,
+  ...piecesField,
   member: described(
     Type.Boolean(),
     'Whether the enterprise was a member at that time, which decides which price it pays.',
@@ -83,7 +85,7 @@ export const bookingLinks = {
 
 export const BookingRequested = defineEvent(
   'BookingRequested',
-  'An enterprise requested the asset from start to end. Nobody else can have it in that time.',
+  'An enterprise requested the asset from start to end. Nobody else can have its pieces in that time.',
   {
     ...requestTerms,
     /** The time at which the request lapses unless it is approved. Absent if no approval is needed. */
@@ -147,8 +149,8 @@ export const BookingReleased = defineEvent(
     late: Type.Boolean(),
     /** When the enterprise cancelled, if an officer recorded that later from its signed paper. */
     askedAt: optional(instantSchema),
-    /** The part of its time that the enterprise keeps, with another booking. Only the rest counts as released. */
-    kept: optional(slotSchema),
+    /** The part of its time and pieces that the enterprise keeps, with another booking. Only the rest counts as released. */
+    kept: optional(objectSchema({ ...slotSchema.properties, ...piecesField })),
     /** The series with which it was released. `SeriesReleased` has the reason and the consent. */
     seriesId: optional(idSchema),
     reason: optional(reason),

@@ -47,6 +47,7 @@ export const costFields = {
   category: described(costCategorySchema, 'The purpose of the cost.'),
   variable: described(Type.Boolean(), 'Whether it grows with use. Energy does, rent does not.'),
   amount: described(amountSchema, 'The sum of money, with the decimals of its currency.'),
+  reclaimedTax: optional(amountSchema, 'The tax in `amount` that a registered association gets back. It is no cost.'),
   incurredAt: described(instantSchema, 'The date of the cost itself, which can be earlier than its recording.'),
   supplierId: optional(idSchema, 'The supplier who is owed it. Null if none was named.'),
 };

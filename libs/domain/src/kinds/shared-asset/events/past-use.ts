@@ -10,7 +10,7 @@ import {
   personIdSchema,
   reasonSchema,
 } from '../../../framework/schemas';
-import { billingChoices, bookingIdFields, readingSchema, slotSchema } from './schemas';
+import { billingChoices, bookingIdFields, piecesField, readingSchema, slotSchema } from './schemas';
 
 const reason = personal(reasonSchema, 'enterpriseId');
 const reading = objectSchema({ readingId: idSchema, value: readingSchema });
@@ -21,6 +21,7 @@ export const UseEntered = defineEvent(
   {
     ...bookingIdFields,
     ...slotSchema.properties,
+    ...piecesField,
     /** Whether the enterprise was a member when the use was entered. This decides which price it pays. */
     member: Type.Boolean(),
     /** The meter at the start and at the end, if the logbook has it. */

@@ -12,6 +12,7 @@ import {
   listSchema,
   nameSchema,
   objectSchema,
+  shareSchema,
   type FieldValues,
 } from '../../../framework/schemas';
 import { approvalRuleSchema, calendarPeriodSchema, ownerKindSchema, tariffBasisSchema, weekdaySchema } from './enums';
@@ -72,7 +73,10 @@ const hours = integerBetween(0, 8_760);
 const quotaSchema = named(
   'Quota',
   'The maximum that an enterprise may book in a calendar period.',
-  objectSchema({ period: calendarPeriodSchema, minutes: described(minutes, 'The minutes booked in it.') }),
+  objectSchema({
+    period: calendarPeriodSchema,
+    minutes: described(minutes, 'The minutes booked in it, for each piece.'),
+  }),
 );
 
 /** The options for billing uses. They are part of the access rules, and each booking keeps a copy from its request. */
@@ -84,12 +88,25 @@ export const billingChoices = {
   isInvoicedMonthly: optional(Type.Boolean(), 'Whether one invoice a month lists a member’s uses.'),
 };
 
+export const mostPieces = 10_000;
+export const piecesSchema = integerBetween(1, mostPieces);
+
+/** How many of an asset's pieces something takes. */
+export const piecesField = {
+  pieces: optional(piecesSchema, 'How many of the asset’s pieces it takes. Absent for one.'),
+};
+export type Pieces = FieldValues<typeof piecesField>;
+
 /** The access rules of an asset. Each change of them raises the asset's `rulesVersion`. */
 export const accessRulesSchema = named(
   'AccessRules',
   'The access rules of an asset: who may book it, for how long and how far ahead, and what counts as a kept booking.',
   objectSchema({
     approval: approvalRuleSchema,
+    pieces: optional(
+      piecesSchema,
+      'The number of equal pieces, such as 20 tables, of which a booking takes some. Everybody sees how many are free, and may infer what others have booked. Absent for one.',
+    ),
     nonMembers: described(
       Type.Boolean(),
       'Whether enterprises that are not members may book, at the price for others.',
@@ -155,6 +172,10 @@ export const tariffTermsSchema = objectSchema({
   minimumCharge: optional(amountSchema, 'The minimum charge for a use.'),
   noShowFee: optional(amountSchema, 'What an enterprise pays if it books and does not come. Null if there is no fee.'),
   lateReleaseFee: optional(amountSchema, 'The fee for a release after the cut-off.'),
+  taxRate: optional(
+    shareSchema,
+    'The tax that a registered association adds to the price, such as "0.2". If an enterprise owns the asset, only the association’s fee bears it. Absent or "0" for none.',
+  ),
 });
 export type TariffTerms = Static<typeof tariffTermsSchema>;
 
@@ -185,6 +206,9 @@ export const slotSchema = named(
   }),
 );
 export type Slot = Static<typeof slotSchema>;
+
+/** Some pieces for a period. */
+export type Demand = Slot & Pieces;
 
 /** How a series continues after its first booking. */
 export const recurrenceFields = {

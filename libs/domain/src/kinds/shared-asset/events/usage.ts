@@ -17,6 +17,7 @@ import {
   personIdSchema,
   reasonSchema,
   objectSchema,
+  shareSchema,
 } from '../../../framework/schemas';
 import { chargeFields, bookingIdFields, readingSchema } from './schemas';
 import { conditionSchema, feeCauseSchema, hireBasisSchema, tariffBasisSchema } from './enums';
@@ -114,16 +115,22 @@ export const MeterReadingCorrected = defineEvent(
   },
 );
 
+const taxFields = {
+  tax: optional(amountSchema, 'The association’s tax, which `amount` includes. Null if it adds none.'),
+  taxRate: optional(shareSchema, 'The rate of that tax.'),
+};
+
 /** The fields of a bill for a use, in the event and in the booking. */
 export const billFields = {
   basis: optional(tariffBasisSchema, 'The unit that is charged. Null if no tariff was in force.'),
   rate: optional(unitPriceSchema, 'The rate by the tariff in force at the hand-over.'),
-  quantity: described(quantitySchema, 'The quantity: hours, units on the meter, or one booking.'),
+  quantity: described(quantitySchema, 'The quantity of all pieces: hours, units on the meter, or bookings.'),
   minimumApplied: described(
     Type.Boolean(),
     'Whether the tariff’s minimum charge applied, because it was more than the rate times the quantity.',
   ),
   amount: described(amountSchema, 'The amount owed for the use.'),
+  ...taxFields,
 };
 
 /** The cost of the same use elsewhere or alone. */
@@ -154,27 +161,33 @@ export const UsageBilled = defineEvent(
     /** If another enterprise owns the asset: its part of the amount. */
     owner: optional(objectSchema({ enterpriseId: enterpriseIdSchema, amount: amountSchema })),
     /** The earlier bill that this one replaces. */
-    replaces: optional(objectSchema({ chargeId: idSchema, amount: amountSchema, ownersAmount: amountSchema })),
+    replaces: optional(
+      objectSchema({ chargeId: idSchema, amount: amountSchema, ownersAmount: amountSchema, ...taxFields }),
+    ),
     revises: optionalFlag('Set if what a dispute decided on the earlier bill still counts.'),
-    /** The time of the monthly invoice that will charge this bill. Absent if the bill is charged by itself. */
+    /** The time of the invoice that will charge this bill. Absent if the bill is charged by itself. */
     invoiceAt: optional(instantSchema),
     /** The `billingId` of an issued monthly invoice that this bill lowers. The credit note is issued at once. */
     credits: optional(idSchema),
-    isInvoicedAtOnce: optionalFlag('Set if the use takes the place of one that was charged already.'),
+    isInvoicedAtOnce: optionalFlag('Set if the invoice does not wait for the end of the month.'),
     /** The meter readings, if the asset has a meter. */
     interval: optional(objectSchema({ from: readingSchema, to: readingSchema })),
     ...bill,
   },
 );
 
-export const UsesInvoiced = defineEvent('UsesInvoiced', 'An enterprise got the invoice for its uses of a month.', {
-  assetId: idSchema,
-  enterpriseId: enterpriseIdSchema,
-  member: Type.Boolean(),
-  owner: optional(objectSchema({ enterpriseId: enterpriseIdSchema, amount: moneySchema })),
-  memberInvoice: memberInvoiceSchema,
-  ...tradeDayField,
-});
+export const UsesInvoiced = defineEvent(
+  'UsesInvoiced',
+  'An enterprise got the invoice for its uses of a month, or for a use with tax.',
+  {
+    assetId: idSchema,
+    enterpriseId: enterpriseIdSchema,
+    member: Type.Boolean(),
+    owner: optional(objectSchema({ enterpriseId: enterpriseIdSchema, amount: moneySchema })),
+    memberInvoice: memberInvoiceSchema,
+    ...tradeDayField,
+  },
+);
 
 export const BookingFeeCharged = defineEvent(
   'BookingFeeCharged',
@@ -226,6 +239,7 @@ export const UseComparedAgain = defineEvent(
   {
     ...bookingIdFields,
     amount: billFields.amount,
+    tax: billFields.tax,
     baselines: bill.baselines,
     continuesWith: optional(idSchema, 'The corrected rate, if more uses are still to be compared with it.'),
   },

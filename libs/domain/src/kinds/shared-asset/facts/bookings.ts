@@ -16,7 +16,7 @@ import {
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { RecordedSharedAssetEvent } from '../events';
 import type { Asset, Booking } from '../state/asset';
-import { partReleased, minutesOf } from '../state/bookings';
+import { partReleased, pieceMinutesOf } from '../state/bookings';
 import { assetFact, commitmentFacts, joinedFacts, commitmentEndedFacts, type Commitment } from './about';
 import { factIds } from '../../../parts/fact-ids';
 import { pricedByField } from '../state/tariffs';
@@ -31,7 +31,11 @@ export function requested(
   { data }: RecordedSharedAssetEvent<'BookingRequested' | 'WaitlistJoined'>,
 ): NewFact[] {
   const { enterpriseId: enterprise, bookingId } = data;
-  const intentionFact = assetFact(asset, { fact: 'intended', enterprise, quantity: hours(minutesOf(data)) }, bookingId);
+  const intentionFact = assetFact(
+    asset,
+    { fact: 'intended', enterprise, quantity: hours(pieceMinutesOf(data)) },
+    bookingId,
+  );
   return [...joinedFacts(asset, enterprise), intentionFact];
 }
 
@@ -143,7 +147,7 @@ export const requireBookingOfEvent = (
 
 export const toBookingCommitment = (booking: Booking): Commitment => ({
   enterprise: booking.enterpriseId,
-  quantity: hours(minutesOf(booking)),
+  quantity: hours(pieceMinutesOf(booking)),
   value: booking.expectedCharge,
 });
 

@@ -1,6 +1,7 @@
 // Facts about uses: whether the asset was returned in time, and what the use saved. An outcome is from "0" (missed) to
 // "1" (kept), or `neutral` if it does not count.
 import { lateOutcome, money, neutral, type Instant, type Money, type NewFact } from '@jointly/kernel';
+import { calculateNetHire } from '../../../billing/hire';
 import type { Slot } from '../events/schemas';
 import { graceEnd } from '../state/bookings';
 import { countDowntimeMinutes } from '../state/downtimes';
@@ -107,11 +108,14 @@ export function withdrawn(asset: Asset, event: RecordedSharedAssetEvent<'UseWith
 
 type ComparedUse = RecordedSharedAssetEvent<'UsageBilled' | 'UseComparedAgain'>;
 
-/** Prices elsewhere are without tax. So they are compared with the bill less the tax that it passes on. */
-export function calculateNetBill(asset: Asset, { amount, baselines }: ComparedUse['data']): Money {
+/** Prices elsewhere are without tax. So they are compared with the bill less the tax that it adds or passes on. */
+export function calculateNetBill(asset: Asset, bill: ComparedUse['data']): Money {
+  const price = money(calculateNetHire(bill), bill.amount.currency);
+  // An association that adds tax to the whole price gets its suppliers' tax back, so it passes none on.
+  if (bill.tax && asset.owner.enterpriseId === undefined) return price;
   // The hire rate comes first, if there is one.
-  const taxRate = baselines[0] && asset.baselines.get(baselines[0].baselineId)?.includedTaxRate;
-  return money(amount.minor - calculateIncludedTax(amount, taxRate), amount.currency);
+  const taxRate = bill.baselines[0] && asset.baselines.get(bill.baselines[0].baselineId)?.includedTaxRate;
+  return money(price.minor - calculateIncludedTax(price, taxRate), price.currency);
 }
 
 /**

@@ -1,17 +1,37 @@
 // Checks that the access rules of an asset don’t contradict each other.
-import { ifSet, type Refusal } from '@jointly/kernel';
+import { sumBy } from 'es-toolkit';
+import { ifSet, inputRefusal, type Instant, type Refusal } from '@jointly/kernel';
 import { findFirstRefusal } from '../../../framework/first-refusal';
 import { refusal } from '../refusals';
 import type { AccessRules, Opening } from '../events/schemas';
+import type { Asset } from '../state/asset';
+import { findBookingBlock } from '../state/bookings';
+import { countPeak, listUsesInHand, piecesOf } from '../state/pieces';
 
 const contradiction = (message: string, field: string): Refusal =>
   refusal('ACCESS_RULES_CONTRADICT', { how: message, field: `rules.${field}` });
 
-/** Programs for release 0.5 don't know these two rules, so a change that leaves them out keeps them. */
-export const withKeptRules = (rules: AccessRules, { canBeKeptOvernight, pauseMinutes }: AccessRules): AccessRules => ({
-  ...ifSet({ canBeKeptOvernight, pauseMinutes }),
+/** Older programs don't know these rules, so a change that leaves them out keeps them. */
+export const withKeptRules = (
+  rules: AccessRules,
+  { canBeKeptOvernight, pauseMinutes, pieces }: AccessRules,
+): AccessRules => ({
+  ...ifSet({ canBeKeptOvernight, pauseMinutes, pieces }),
   ...rules,
 });
+
+/** A meter belongs to one machine. */
+export const meterRefusal = (meterUnit: string | undefined, rules: AccessRules, field: string): Refusal | undefined =>
+  meterUnit !== undefined && piecesOf(rules) > 1
+    ? inputRefusal(field, 'must be left out, since equipment has either a meter or several pieces')
+    : undefined;
+
+/** The most pieces that are out now, or booked for the same time from now on. */
+export function countNeededPieces(asset: Asset, now: Instant): number {
+  const blocks = [...asset.bookings.values()].flatMap((booking) => findBookingBlock(booking) ?? []);
+  const booked = countPeak(blocks.filter(({ end }) => end > now));
+  return Math.max(booked, sumBy(listUsesInHand(asset), piecesOf));
+}
 
 /** Returns a refusal if the rules would let nobody book, or if their opening hours are invalid. */
 export function accessRulesRefusal(rules: AccessRules): Refusal | undefined {

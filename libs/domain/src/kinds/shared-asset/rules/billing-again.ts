@@ -6,7 +6,7 @@ import type { TariffTerms } from '../events/schemas';
 import type { Asset, Booking, Tariff } from '../state/asset';
 import { isCorrectable } from '../state/old-bookings';
 import { tariffAt } from '../state/tariffs';
-import { calculateBillDifference } from '../state/uninvoiced';
+import { calculateBillDifference, changesAmounts } from '../state/uninvoiced';
 import { billEvents } from './billing';
 
 /** One append to the log has room for this many bills. Sending the same correction again bills the next ones. */
@@ -36,7 +36,7 @@ export function billedAgainEvents(
   const correctedAsset = withTariffReplaced(asset, wrongTariff, correctedTariff);
   return sortBy(listUsesUnder(asset, wrongTariff, now), ['start'])
     .flatMap((use) => (use.bill ? billEvents(correctedAsset, use, now) : []))
-    .filter(({ data }) => calculateBillDifference(data as Rebilled) !== 0)
+    .filter(({ data }) => changesAmounts(data as Rebilled))
     .slice(0, mostBilledAgain);
 }
 

@@ -1,6 +1,7 @@
 // Calculates the bill for a use of an asset, and the fees for no-shows and late releases. A use is priced by the tariff
 // at its hand-over: by the hour, by the meter or by the booking. The bill also says what the same use would have cost
 // by each baseline, such as a hire rate, so that the saving can be shown.
+import { pick } from 'es-toolkit';
 import {
   daysAfter,
   Decimal,
@@ -12,24 +13,24 @@ import {
   partId,
   quantityFromDecimal,
   type Instant,
-  type Money,
   type Quantity,
   type Refusal,
 } from '@jointly/kernel';
+import { calculateHireBill } from '../../../billing/hire';
 import { amountAt, exactAmount } from '../../../framework/price';
 import type { SharedAssetEvent, RecordedSharedAssetEvent } from '../events';
 
 import type { Asset, Booking, HireBaseline } from '../state/asset';
 import type { FeeCause } from '../events/enums';
 import { requireReturnTime, requireUsage } from '../state/usage';
-import { hours, minutesBetween, oneBooking, priceQuantity } from './tariffs';
+import { countBookings, getHireTerms, hours, minutesBetween, priceQuantity } from './tariffs';
 import type { HireBasis } from '../events/enums';
 import { amountRefusal } from '../../../joint-action/amounts';
 import { bookingIds } from '../state/bookings';
 import { countDowntimeMinutes } from '../state/downtimes';
 import { feesByCause, tariffAt } from '../state/tariffs';
 import { sumCharged } from '../state/uninvoiced';
-import { findOtherUse } from './excuses';
+import { piecesOf, wasHeldByOthers } from '../state/pieces';
 import { dateUse, findInvoiceTime } from './use-day';
 
 type Billed = RecordedSharedAssetEvent<'UsageBilled'>['data'];
@@ -54,55 +55,42 @@ interface Timing {
  * With monthly invoices, it is due some days after the invoice.
  */
 export function billEvents(asset: Asset, booking: Booking, at: Instant, timing: Timing = {}): SharedAssetEvent[] {
-  const { bill: earlierBill, member: isMember } = booking;
-  const newBill = calculateBill(asset, booking);
+  const { bill: earlierBill, member } = booking;
+  const priced = priceUse(asset, booking);
+  const terms = getHireTerms(asset, tariffAt(asset, requireUsage(booking).handedOverAt));
+  const { ownersAmount, ...amounts } = calculateHireBill(priced.amount, terms, earlierBill ?? timing.withdrawnBill);
+  const { enterpriseId } = asset.owner;
+  const earnings = enterpriseId && { owner: { enterpriseId, amount: ownersAmount } };
   // A corrected bill needs an id of its own, so it is made from the event of the earlier bill.
   const chargeId = partId('charge', earlierBill?.billedBy ?? booking.bookingId, 'use');
-  const replaces = earlierBill && {
-    chargeId: earlierBill.chargeId,
-    amount: earlierBill.amount,
-    ownersAmount: earlierBill.ownersAmount,
-  };
-  // With monthly invoices, a credit note and the replacement of a charged use don't wait for the end of the month.
-  const creditedInvoiceId = findCreditedInvoiceId(asset, booking, newBill.amount);
-  const needsCreditNote = creditedInvoiceId !== undefined;
-  const isInvoicedAtOnce = timing.replacesCharge && booking.isInvoicedMonthly;
-  const invoiceAt = needsCreditNote || isInvoicedAtOnce ? at : findInvoiceTime(asset, booking, timing.billedAt ?? at);
-  const timeToPayStartsAt = latest(invoiceAt ?? at, at);
+  const replaces = earlierBill && pick(earlierBill, ['chargeId', 'amount', 'ownersAmount', 'tax', 'taxRate']);
+  const invoicing = planInvoice(asset, booking, amounts, { at, ...timing });
   const charge = {
     chargeId,
-    dueAt: calculateDueDate(booking, timeToPayStartsAt),
-    ...dateUse(asset, booking, invoiceAt),
-    ...ifSet({ invoiceAt, credits: creditedInvoiceId }),
-    ...(isInvoicedAtOnce && { isInvoicedAtOnce: true as const }),
-    member: isMember,
+    dueAt: calculateDueDate(booking, latest(invoicing.invoiceAt ?? at, at)),
+    ...dateUse(asset, booking, invoicing.invoiceAt),
+    ...invoicing,
+    member,
     ...(replaces && { replaces, revises: true as const }),
   };
-  const earnings = ownersPart(asset, newBill.amount, earlierBill ?? timing.withdrawnBill);
-  return [{ type: 'UsageBilled', data: { ...bookingIds(asset, booking), ...charge, ...newBill, ...earnings } }];
+  const data = { ...bookingIds(asset, booking), ...charge, ...priced, ...amounts, ...earnings };
+  return [{ type: 'UsageBilled', data }];
 }
 
-/** Returns the id of the monthly invoice that needs a credit note, because the new amount is less than it charged. */
-const findCreditedInvoiceId = (asset: Asset, use: Booking, amount: Money): string | undefined =>
-  amount.minor < sumCharged(asset, use) ? use.billingId : undefined;
-
 /**
- * If an enterprise owns the asset, returns what it earns of the charge: all but the association's fee. A corrected bill
- * keeps the rate of the earlier one. If 100 gave the owner 90, 110 gives it 99, also after the fee has changed.
+ * Says when a bill gets its invoice. Without monthly invoices, only a use with tax gets one. A credit note, and the
+ * replacement of a charged use, don't wait for the end of the month.
  */
-function ownersPart(
-  { owner, rules }: Asset,
-  { minor, currency }: Money,
-  earlier: Booking['bill'],
-): Pick<Billed, 'owner'> {
-  const { enterpriseId } = owner;
-  if (enterpriseId === undefined) return {};
-  const calculateFee = (charge: number) => Decimal.mul(charge, rules.associationFee ?? 0).trunc();
-  const earlierCharge = earlier?.amount.minor ?? 0;
-  const earlierFee = earlierCharge - (earlier?.ownersAmount.minor ?? 0);
-  const hasRateChanged = !calculateFee(earlierCharge).eq(earlierFee);
-  const fee = hasRateChanged ? Decimal.mul(minor, earlierFee).divToInt(earlierCharge) : calculateFee(minor);
-  return { owner: { enterpriseId, amount: money(minor - fee.toNumber(), currency) } };
+function planInvoice(
+  asset: Asset,
+  use: Booking,
+  { amount, tax }: Pick<Billed, 'amount' | 'tax'>,
+  { at, billedAt, replacesCharge }: Timing & { readonly at: Instant },
+): Pick<Billed, 'invoiceAt' | 'credits' | 'isInvoicedAtOnce'> {
+  const credits = amount.minor < sumCharged(asset, use) ? use.billingId : undefined;
+  const isInvoicedAtOnce = use.isInvoicedMonthly ? replacesCharge : (tax ?? use.bill?.tax ?? use.billingId);
+  const invoiceAt = credits || isInvoicedAtOnce ? at : findInvoiceTime(asset, use, billedAt ?? at);
+  return { ...ifSet({ invoiceAt, credits }), ...(isInvoicedAtOnce && { isInvoicedAtOnce: true }) };
 }
 
 /** The ids of fees are derived from these words, so the words never change. */
@@ -123,8 +111,9 @@ export function bookingFeeEvents(
   if (!tariff) return [];
   const feeByTariff = feesByCause(tariff)[cause];
   const feeWhenConfirmed = booking.feesAtMost?.[cause] ?? 0;
-  const fullFee = Math.min(feeByTariff, feeWhenConfirmed);
-  const amount = money(chargedFraction.times(fullFee).floor().toNumber(), asset.currency);
+  const fullFee = Math.min(feeByTariff, feeWhenConfirmed) * piecesOf(booking);
+  // A fraction such as a third is not exact, and must not cost a cent less for that.
+  const amount = money(chargedFraction.times(fullFee).toDecimalPlaces(6).floor().toNumber(), asset.currency);
   if (amount.minor === 0) return [];
   const { tariffId } = tariff;
   const chargeId = partId('charge', booking.bookingId, feeIdSuffixes[cause]);
@@ -141,8 +130,8 @@ export function bookingFeeEvents(
 
 const calculateDueDate = ({ paymentDueDays }: Booking, at: Instant): Instant => daysAfter(at, paymentDueDays);
 
-/** The cost of a use that has ended, by the tariff at its hand-over and its current readings. */
-function calculateBill(asset: Asset, booking: Booking): Bill {
+/** The price of a use that has ended, without tax, by the tariff at its hand-over and its current readings. */
+function priceUse(asset: Asset, booking: Booking): Bill {
   const tariff = tariffAt(asset, requireUsage(booking).handedOverAt);
   const interval = meterInterval(asset, booking);
   const baselines = baselineCosts(asset, booking);
@@ -155,7 +144,7 @@ function calculateBill(asset: Asset, booking: Booking): Bill {
   return {
     tariffId,
     basis,
-    ...priceQuantity(tariff, booking.member, billedQuantity(basis, asset, booking)),
+    ...priceQuantity(tariff, booking.member, billedQuantity(basis, asset, booking), booking),
     ...otherFields,
   };
 }
@@ -172,7 +161,7 @@ export const isBillForNoUse = ({ basis, quantity, amount }: Pick<Bill, 'basis' |
 
 function billedQuantity(basis: 'HOUR' | 'METER' | 'BOOKING', asset: Asset, booking: Booking): Quantity {
   if (basis === 'HOUR') return hours(billedMinutes(asset, booking));
-  if (basis === 'BOOKING') return oneBooking;
+  if (basis === 'BOOKING') return countBookings(booking);
   // The preview of a corrected tariff can ask for a price by the meter although the asset has none.
   return unitsUsed(asset, booking) ?? { value: '0', unit: asset.meterUnit ?? '' };
 }
@@ -184,15 +173,17 @@ function billedQuantity(basis: 'HOUR' | 'METER' | 'BOOKING', asset: Asset, booki
  */
 function billedMinutes(asset: Asset, booking: Booking): number {
   const { handedOverAt } = requireUsage(booking);
-  const previousUse = findOtherUse(asset, booking, { start: booking.start, end: handedOverAt });
-  const billedFrom = previousUse ? handedOverAt : earliest(booking.start, handedOverAt);
+  const hadToWait = wasHeldByOthers(asset, booking, { start: booking.start, end: handedOverAt });
+  const billedFrom = hadToWait ? handedOverAt : earliest(booking.start, handedOverAt);
   return minutesInService(asset, booking, billedFrom);
 }
 
-/** The minutes from `start` until the return in which the asset was in service. An excused use has none. */
+/** The minutes of all pieces from `start` until the return, without downtime. An excused use has none. */
 function minutesInService(asset: Asset, booking: Booking, start: Instant): number {
   const end = booking.excused ? start : requireReturnTime(booking);
-  return Math.max(0, minutesBetween(start, end) - countDowntimeMinutes(asset, booking, { start, end }));
+  return (
+    Math.max(0, minutesBetween(start, end) - countDowntimeMinutes(asset, booking, { start, end })) * piecesOf(booking)
+  );
 }
 
 /** The meter readings at the hand-over and the return, with later corrections. An excused use has no units. */

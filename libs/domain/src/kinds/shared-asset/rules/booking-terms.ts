@@ -1,13 +1,15 @@
 // What is fixed for a booking when it is requested: prices, deadlines and quotas.
+import { pick } from 'es-toolkit';
 import { earliest, ifSet, later, type Command, type EnterpriseId, type Instant, type Refusal } from '@jointly/kernel';
 import { enterpriseRefusal, getRules, type MemberLookups } from '../../../authority';
 import { isMember } from '../../../party-states/enterprise/state';
 import type { Consent } from '../../../parts/evidence';
-import type { Slot } from '../events/schemas';
+import type { Demand, Slot } from '../events/schemas';
 import { refusal } from '../refusals';
 import type { Asset, Booking } from '../state/asset';
 import { quotaKey } from '../state/bookings';
 import { overlap } from '../state/calendar';
+import { describePieces, piecesOf } from '../state/pieces';
 import type { AssetRule } from './asset';
 import { quotaParts } from './local-time';
 import { expectedCharge } from './tariffs';
@@ -24,7 +26,7 @@ export interface BookingRequest {
 export function bookingTerms(
   asset: Asset,
   request: BookingRequest,
-  slot: Slot,
+  slot: Demand,
   bookingId: string,
   known: MemberLookups,
 ) {
@@ -40,7 +42,8 @@ export function bookingTerms(
     assetId,
     bookingId,
     enterpriseId: request.enterpriseId,
-    ...slot,
+    ...pick(slot, ['start', 'end']),
+    ...describePieces(asset, slot),
     member,
     rulesVersion,
     ...quotaTerms(asset, slot),
@@ -98,13 +101,13 @@ export const mayBook: AssetRule<unknown, MemberLookups> = ({ rules }, _command, 
 };
 
 /** The refusal if the booking would exceed the enterprise's quota in any of the periods that it falls in. */
-export function quotaRefusal(asset: Asset, enterpriseId: EnterpriseId, slot: Slot): Refusal | undefined {
+export function quotaRefusal(asset: Asset, enterpriseId: EnterpriseId, slot: Demand): Refusal | undefined {
   const { rules, timeZone, quotaUse } = asset;
   if (!rules.quota) return undefined;
   const { minutes: maxMinutes, period: periodKind } = rules.quota;
   for (const { period, minutes } of quotaParts(slot, rules, timeZone)) {
     const remainingMinutes = Math.max(0, maxMinutes - quotaUse.get(quotaKey(enterpriseId, period), 0));
-    if (minutes > remainingMinutes)
+    if (minutes * piecesOf(slot) > remainingMinutes)
       return refusal('QUOTA_EXCEEDED', {
         minutes: maxMinutes,
         period: periodKind.toLowerCase(),

@@ -1,5 +1,6 @@
 // A billed use is compared with baselines, such as a hire rate, to measure its saving. When a baseline is corrected,
 // its uses are compared again. Their bills stay as they are.
+import { pick } from 'es-toolkit';
 import type { Instant } from '@jointly/kernel';
 import type { SharedAssetEvent } from '../events';
 import type { Asset } from '../state/asset';
@@ -16,7 +17,7 @@ export function listComparedUses(asset: Asset, baselineId: string, now: Instant)
   return bookingsInOrder.flatMap((booking) => {
     if (!booking.bill || !isCorrectable(booking, now)) return [];
     const baselines = baselineCosts(asset, booking);
-    const use = { ...bookingIds(asset, booking), amount: booking.bill.amount, baselines };
+    const use = { ...bookingIds(asset, booking), ...pick(booking.bill, ['amount', 'tax']), baselines };
     return baselines.some((baseline) => baseline.baselineId === baselineId) ? [use] : [];
   });
 }

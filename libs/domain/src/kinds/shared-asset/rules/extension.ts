@@ -6,16 +6,17 @@ import { refusal } from '../refusals';
 import type { Asset, Booking } from '../state/asset';
 import { bookingIds, firstHandOver, minutesOf } from '../state/bookings';
 import { blocksWithin, overlap } from '../state/calendar';
+import { hasPieces, leaveTooFew, piecesOf } from '../state/pieces';
 import { quotaRefusal, quotaTerms } from './booking-terms';
 import { isOpen, isOpenAt } from './opening-hours';
 import { listObstacles } from './pause';
-import { isOnTheMinute, unavailableRefusal } from './slots';
+import { isOnTheMinute, piecesRefusal, unavailableRefusal } from './slots';
 import { expectedCharge } from './tariffs';
 
 type Extended = RecordedSharedAssetEvent<'BookingExtended'>['data'];
 
 export function extendedEvent(asset: Asset, booking: Booking, extension: Pick<Extended, 'end' | 'consent' | 'joins'>) {
-  const slot = { start: booking.start, end: extension.end };
+  const slot = { ...booking, end: extension.end };
   const terms = { expectedCharge: expectedCharge(asset, slot, booking.member), ...quotaTerms(asset, slot) };
   return { type: 'BookingExtended', data: { ...bookingIds(asset, booking), ...terms, ...extension } } as const;
 }
@@ -31,7 +32,7 @@ function isTooLate({ bookings }: Asset, { end, enterpriseId, returnJudgedBy }: B
   const delay = { start: end, end: now };
   return bookings.some((booking) => {
     const wasConfirmedForOthers = booking.enterpriseId !== enterpriseId && booking.confirmedBy !== undefined;
-    const endedDuringDelay = booking.closedAt !== undefined && booking.closedAt >= end;
+    const endedDuringDelay = !booking.usage && booking.closedAt !== undefined && booking.closedAt >= end;
     return wasConfirmedForOthers && endedDuringDelay && overlap(booking, delay);
   });
 }
@@ -39,7 +40,7 @@ function isTooLate({ bookings }: Asset, { end, enterpriseId, returnJudgedBy }: B
 /** The refusal if the booking can't last until `end`. */
 export function extensionRefusal(asset: Asset, booking: Booking, end: Instant, now: Instant): Refusal | undefined {
   const { rules, timeZone } = asset;
-  const addedTime = { start: booking.end, end };
+  const addedTime = { start: booking.end, end, pieces: piecesOf(booking) };
   if (!isOnTheMinute(end)) return refusal('NOT_ON_THE_MINUTE', { field: 'end' });
   if (end <= booking.end || end <= now) return refusal('NOT_A_LATER_END');
   if (minutesOf({ start: booking.start, end }) > rules.maximumMinutes)
@@ -47,21 +48,29 @@ export function extensionRefusal(asset: Asset, booking: Booking, end: Instant, n
   if (isTooLate(asset, booking, now)) return refusal('RETURN_IS_LATE');
   const canBeReturned = rules.canBeKeptOvernight ? isOpenAt(asset, end) : isOpen(asset, addedTime);
   if (!canBeReturned) return refusal('OUTSIDE_OPENING_HOURS', { timeZone, field: 'end' });
-  if (listObstacles(asset, addedTime).some(({ id }) => id !== booking.bookingId)) return refusal('NOT_FREE_FOR_LONGER');
-  return unavailableRefusal(asset, now) ?? quotaRefusal(asset, booking.enterpriseId, addedTime);
+  if (listObstacles(asset, addedTime, booking.bookingId).length > 0) return refusal('NOT_FREE_FOR_LONGER');
+  return (
+    unavailableRefusal(asset, now) ??
+    piecesRefusal(asset, { ...booking, end }) ??
+    quotaRefusal(asset, booking.enterpriseId, addedTime)
+  );
 }
 
 /**
- * Finds the running use that can take over the booking `next`. It must be the same enterprise's use, with nothing else
- * in the calendar between the two.
+ * Finds the running use that can take over the booking `next`. It must be the same enterprise's use of as many
+ * pieces, which nobody else needs between the two.
  */
 export function findUseToContinue(asset: Asset, next: Booking): Booking | undefined {
   if (next.status !== 'CONFIRMED') return undefined;
-  const previousBlock = blocksWithin(asset.calendar, { start: firstHandOver(next), end: next.start }).at(-1);
-  if (!previousBlock) return undefined;
-  const previousBooking = asset.bookings.get(previousBlock.id);
-  if (previousBooking?.status !== 'IN_USE') return undefined;
-  if (previousBooking.enterpriseId !== next.enterpriseId) return undefined;
+  const isSameUse = ({ status, enterpriseId, pieces = 1, end }: Booking) =>
+    status === 'IN_USE' && enterpriseId === next.enterpriseId && pieces === piecesOf(next) && end <= next.start;
+  const earlierBlocks = blocksWithin(asset.calendar, { start: firstHandOver(next), end: next.start });
+  const previousBooking = (hasPieces(asset) ? earlierBlocks : earlierBlocks.slice(-1))
+    .map(({ id }) => asset.bookings.get(id))
+    .findLast((booking) => booking && isSameUse(booking));
+  if (!previousBooking) return undefined;
+  const gap = { ...next, start: previousBooking.end, end: next.start };
+  if (leaveTooFew(asset, gap, blocksWithin(asset.calendar, gap))) return undefined;
   // A use without a recorded hand-over ends by itself at its booked end.
   if (previousBooking.usage?.isAsBooked) return undefined;
   return isTooLate(asset, previousBooking, next.start) ? undefined : previousBooking;
@@ -73,9 +82,11 @@ export function findUseToContinue(asset: Asset, next: Booking): Booking | undefi
  */
 export function findContinuation(asset: Asset, booking: Booking) {
   const momentAfterEnd = { start: booking.end, end: later(booking.end, 1) };
-  const [followingBlock] = blocksWithin(asset.calendar, momentAfterEnd);
-  const followingBooking = followingBlock && asset.bookings.get(followingBlock.id);
-  const next = booking.status === 'IN_USE' ? followingBooking : booking;
+  const findFollowing = () =>
+    blocksWithin(asset.calendar, momentAfterEnd)
+      .map(({ id }) => asset.bookings.get(id))
+      .find((following) => following && findUseToContinue(asset, following)?.bookingId === booking.bookingId);
+  const next = booking.status === 'IN_USE' ? findFollowing() : booking;
   if (!next) return undefined;
   const runningUse = findUseToContinue(asset, next);
   if (!runningUse) return undefined;

@@ -20,7 +20,9 @@ import { overlap, withBlock } from '../state/calendar';
 import { evolveSharedAsset } from '../state/evolve';
 import type { SharedAssetEvent, RecordedSharedAssetEvent } from '../events';
 import type { Slot } from '../events/schemas';
-import { freeSlots, isTaken, unavailableRefusal } from './slots';
+import { freeSlots, isTaken } from './free-times';
+import { unavailableRefusal } from './slots';
+import { piecesOf } from '../state/pieces';
 import { isUnderway } from '../state/phase';
 import type { Asset, Booking } from '../state/asset';
 
@@ -87,12 +89,13 @@ function findAlternatives(asset: Asset, slot: Slot, bookings: readonly Booking[]
   // The period that displaces the bookings is not free either.
   let calendar = withBlock(asset.calendar, { id: 'displacing', of: 'DOWNTIME', ...slot });
   return bookings.map((booking) => {
+    const pieces = piecesOf(booking);
     const offeredSlots = freeSlots(
       { rules: asset.rules, timeZone: asset.timeZone, calendar },
-      { from: slot.end, until: daysAfter(slot.end, searchedDays), minutes: minutesOf(booking), count: 3 },
+      { from: slot.end, until: daysAfter(slot.end, searchedDays), minutes: minutesOf(booking), pieces, count: 3 },
     );
     const [firstChoice] = offeredSlots;
-    if (firstChoice) calendar = withBlock(calendar, { id: booking.bookingId, of: 'BOOKING', ...firstChoice });
+    if (firstChoice) calendar = withBlock(calendar, { id: booking.bookingId, of: 'BOOKING', pieces, ...firstChoice });
     return { booking, offeredSlots };
   });
 }

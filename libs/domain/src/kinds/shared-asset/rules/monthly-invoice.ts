@@ -1,11 +1,12 @@
 // Lists an enterprise's uses of a shared asset in one month on one invoice. Until then, their bills wait in
 // `uninvoiced`.
 import { sumBy } from 'es-toolkit';
-import { ifSet, money, orThrow, partId, sumMinor, type Deadline, type Instant } from '@jointly/kernel';
-import type { BilledLine } from '../../../invoices/content';
+import { groupBy, ifSet, money, orThrow, partId, type Deadline, type Instant } from '@jointly/kernel';
+import { describeHire } from '../../../billing/hire';
+import { invoiceTotal, type BilledTax } from '../../../invoices/content';
 import type { SharedAssetEvent } from '../events';
 import type { Asset, UninvoicedUse } from '../state/asset';
-import { calculateBillDifference, calculateOwnersDifference, usesOfNextInvoice } from '../state/uninvoiced';
+import { calculateOwnersDifference, usesOfNextInvoice } from '../state/uninvoiced';
 import { billedTime } from '../state/usage';
 import { slotText } from './local-time';
 
@@ -23,11 +24,13 @@ export function invoiceEvent(asset: Asset): SharedAssetEvent {
   const firstUse = orThrow(uses[0], 'a use to invoice');
   // `member` says whether the enterprise is one. `credits` names an issued invoice that these bills lower.
   const { assetId, enterpriseId, member, chargeId, dueAt, tradedAt, credits: corrects } = firstUse;
-  const lines = uses.map((use) => toLine(use, asset));
-  const total = money(sumMinor(lines), asset.currency);
+  const parts = uses.map((use) => describeUse(use, asset));
+  const lines = parts.flatMap((part) => part.lines);
+  const taxes = sumTaxes(parts.flatMap((part) => part.taxes));
+  const total = invoiceTotal(lines, taxes, asset.currency);
   const billingId = partId('billing', chargeId, 'month');
   // `tradedAt` is when the uses count in the books. `lastOf: 1` says that the billing has only this invoice.
-  const content = { deliveredAt: tradedAt ?? requireInvoiceTime(firstUse), dueAt, lines, taxes: [], total, lastOf: 1 };
+  const content = { deliveredAt: tradedAt ?? requireInvoiceTime(firstUse), dueAt, lines, taxes, total, lastOf: 1 };
   const memberInvoice = { billingId, ...ifSet({ corrects }), ...content };
   const owner = firstUse.owner && {
     ...firstUse.owner,
@@ -37,24 +40,25 @@ export function invoiceEvent(asset: Asset): SharedAssetEvent {
   return { type: 'UsesInvoiced', data };
 }
 
-/**
- * Returns the line of the invoice for a bill. For a corrected bill, the line has the difference to the earlier bill.
- */
-function toLine(use: UninvoicedUse, { timeZone, bookings }: Asset): BilledLine {
+/** Each use has its own rounded tax, so that an invoice is the sum of its bills, and a use can be taken back exactly. */
+const sumTaxes = (taxes: readonly BilledTax[]): BilledTax[] =>
+  [...groupBy(taxes, ({ rate }) => rate)]
+    .map(([rate, parts]) => ({ rate, net: sumBy(parts, ({ net }) => net), tax: sumBy(parts, ({ tax }) => tax) }))
+    .filter(({ net, tax }) => net !== 0 || tax !== 0);
+
+/** Returns the lines and the tax of a bill. Each line is named after the pieces and the time of the use. */
+function describeUse(use: UninvoicedUse, { timeZone, bookings, currency }: Asset) {
   // A correction of the times that leaves the amount as it is queues no further bill.
   const booking = bookings.get(use.bookingId);
-  const { replaces, quantity, rate, minimumApplied } = use;
-  const isRateTimesQuantity = !replaces && !minimumApplied;
+  const { replaces, quantity, rate, minimumApplied, owner } = use;
+  const { lines, taxes } = describeHire({ ...use, ownersAmount: owner?.amount ?? money(0, currency) }, replaces);
+  const isRateTimesQuantity = !replaces && !minimumApplied && lines.length === 1;
   const priceFields = isRateTimesQuantity && {
     quantity: quantity.value,
     unit: quantity.unit,
     unitPrice: orThrow(rate, 'the rate of a billed use').amount,
   };
-  return {
-    kind: 'OTHER',
-    name: slotText(booking?.usage ? billedTime(booking) : use, timeZone),
-    ...priceFields,
-    ...(replaces && { isCorrection: true }),
-    minor: calculateBillDifference(use),
-  };
+  const time = slotText(booking?.usage ? billedTime(booking) : use, timeZone);
+  const name = booking?.pieces ? `${booking.pieces} × ${time}` : time;
+  return { lines: lines.map((line) => ({ ...line, name, ...priceFields })), taxes };
 }

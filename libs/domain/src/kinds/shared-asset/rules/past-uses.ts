@@ -11,11 +11,13 @@ import {
 import { exactAmount } from '../../../framework/price';
 import { amountRefusal } from '../../../joint-action/amounts';
 import type { SharedAssetEvent } from '../events';
-import type { Slot } from '../events/schemas';
+import type { Demand, Slot } from '../events/schemas';
 import { refusal } from '../refusals';
 import type { Asset, Booking, Tariff } from '../state/asset';
 import { bookingIds, minutesOf } from '../state/bookings';
-import { blocksWithin, overlap } from '../state/calendar';
+import { blocksWithin } from '../state/calendar';
+import { leaveTooFew, listUsesWithin } from '../state/pieces';
+import { piecesRefusal } from './slots';
 import { usesKeptSince } from '../state/old-bookings';
 import { tariffAt } from '../state/tariffs';
 import { onBooking } from './asset';
@@ -42,22 +44,19 @@ const minutesPerDay = 1440;
  * may have broken down during the use.
  * @param bookedEnd for a booked use. After it, the use may reach into a booking whose member had to wait.
  */
-export function pastTimeRefusal(asset: Asset, time: Slot, now: Instant, bookedEnd = time.end): Refusal | undefined {
-  const { acquisition, commissionedAt = now, calendar, bookings } = asset;
+export function pastTimeRefusal(asset: Asset, time: Demand, now: Instant, bookedEnd = time.end): Refusal | undefined {
+  const { acquisition, commissionedAt = now, calendar } = asset;
   const arrivedAt = earliest(acquisition?.acquiredAt ?? commissionedAt, commissionedAt);
   if (time.end <= time.start) return refusal('ENDS_BEFORE_IT_STARTS', { start: time.start, field: 'endsAt' });
   if (minutesOf(time) > longestUseDays * minutesPerDay)
     return refusal('TOO_LONG', { most: `${longestUseDays} days`, field: 'endsAt' });
   if (time.start < usesKeptSince(now) || time.end <= arrivedAt) return refusal('USE_TOO_LONG_AGO');
-  const isTakenInCalendar = blocksWithin(calendar, time).some(({ of: blockKind, start }) =>
+  const blocks = blocksWithin(calendar, time).filter(({ of: blockKind, start }) =>
     blockKind === 'BOOKING' ? start < bookedEnd : blockKind !== 'DOWNTIME',
   );
-  if (isTakenInCalendar) return refusal('USE_OVERLAPS');
   // A use can last beyond its booked end, which the calendar does not show.
-  const overlapsOtherUse = bookings.some(
-    ({ usage }) => usage !== undefined && overlap({ start: usage.handedOverAt, end: usage.returnedAt ?? now }, time),
-  );
-  return overlapsOtherUse ? refusal('USE_OVERLAPS') : undefined;
+  const isTaken = leaveTooFew(asset, time, blocks) || leaveTooFew(asset, time, listUsesWithin(asset, time, now));
+  return piecesRefusal(asset, time) ?? (isTaken ? refusal('USE_OVERLAPS') : undefined);
 }
 
 /** Returns a refusal if these units would cost a member or a non-member more than the largest possible amount. */

@@ -10,15 +10,16 @@ import {
   type Money,
 } from '@jointly/kernel';
 import { absoluteAmount } from '../../../framework/proposals';
-import type { Slot, TariffTerms } from '../events/schemas';
+import type { Demand, Pieces, TariffTerms } from '../events/schemas';
 import type { Asset } from '../state/asset';
+import { describePieces } from '../state/pieces';
 import { tariffAt } from '../state/tariffs';
 import { findTariff, listBillDifferences } from './billing-again';
-import { expectedCharge, priceQuantity } from './tariffs';
+import { expectedCharge, quoteQuantity } from './tariffs';
 
 export function describeUse({ bookings }: Asset, bookingId: JsonValue | undefined) {
-  const { enterpriseId, usage, bill } = bookings.get(bookingId as string) ?? {};
-  return { enterpriseId, startsAt: usage?.handedOverAt, endsAt: usage?.returnedAt, bill: bill?.amount };
+  const { enterpriseId, usage, bill, pieces } = bookings.get(bookingId as string) ?? {};
+  return { enterpriseId, startsAt: usage?.handedOverAt, endsAt: usage?.returnedAt, pieces, bill: bill?.amount };
 }
 
 /** Whether an entry from the logbook corrects a use, and names another enterprise than that use has. */
@@ -30,9 +31,10 @@ export function quotePastUse(asset: Asset, entry: JsonObject, isMember = true): 
   const { startsAt: start, endsAt: end, firstReading = '0', lastReading = '0' } = entry as Record<string, Instant>;
   if (!start || !end) return undefined;
   const tariff = tariffAt(asset, start);
-  if (tariff?.basis !== 'METER') return expectedCharge(asset, { start, end }, isMember) ?? undefined;
+  if (tariff?.basis !== 'METER')
+    return expectedCharge(asset, { ...(entry as Pieces), start, end }, isMember) ?? undefined;
   const units = quantityFromDecimal(new Decimal(lastReading).minus(firstReading), asset.meterUnit ?? '');
-  return priceQuantity(tariff, isMember, units).amount;
+  return quoteQuantity(asset, tariff, isMember, units);
 }
 
 /**
@@ -41,12 +43,12 @@ export function quotePastUse(asset: Asset, entry: JsonObject, isMember = true): 
  */
 export function describeBookingPrice(asset: Asset, paper: JsonObject) {
   const booking = asset.bookings.get(paper['bookingId'] as string);
-  const { start, end }: Partial<Slot> = { ...booking, ...paper };
+  const { start, end, pieces = 1 }: Partial<Demand> = { ...booking, ...paper };
   if (!start || !end) return {};
-  const charge = expectedCharge(asset, { start, end }, booking?.member ?? true);
-  const chargeOfNonMember = expectedCharge(asset, { start, end }, false);
+  const charge = expectedCharge(asset, { start, end, pieces }, booking?.member ?? true);
+  const chargeOfNonMember = expectedCharge(asset, { start, end, pieces }, false);
   const mayDiffer = !booking && asset.rules.nonMembers && !isEqual(charge, chargeOfNonMember);
-  return { expectedCharge: charge, ...(mayDiffer && { chargeOfNonMember }) };
+  return { ...describePieces(asset, { pieces }), expectedCharge: charge, ...(mayDiffer && { chargeOfNonMember }) };
 }
 
 /** Hides the price for non-members if they can't book and it equals the members' price, since it then says nothing. */

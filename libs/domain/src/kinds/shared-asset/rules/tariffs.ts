@@ -11,9 +11,11 @@ import {
   type Money,
   type Quantity,
 } from '@jointly/kernel';
+import { calculateHireBill, type HireTerms } from '../../../billing/hire';
 import { priceTimes, type UnitPrice } from '../../../framework/price';
 import { isUpcoming } from '../state/bookings';
-import type { Slot, TariffTerms } from '../events/schemas';
+import { piecesOf } from '../state/pieces';
+import type { Demand, Pieces, TariffTerms } from '../events/schemas';
 import type { Asset, Booking, Tariff } from '../state/asset';
 import { feesByCause, tariffAt } from '../state/tariffs';
 
@@ -21,7 +23,7 @@ import { feesByCause, tariffAt } from '../state/tariffs';
 export interface Priced {
   readonly rate: UnitPrice;
   readonly quantity: Quantity;
-  /** Rounded once, and at least the minimum charge. */
+  /** Without tax. Rounded once, and at least the minimum charge for each piece. */
   readonly amount: Money;
   readonly minimumApplied: boolean;
 }
@@ -39,7 +41,8 @@ export function isDearer(tariff: Omit<TariffTerms, 'startsAt'>, formerTariff: Ta
   const fees = feesByCause(tariff);
   const formerFees = feesByCause(formerTariff);
   const hasHigherFee = fees.NO_SHOW > formerFees.NO_SHOW || fees.LATE_RELEASE > formerFees.LATE_RELEASE;
-  return hasHigherPrice || hasHigherMinimum || hasHigherFee;
+  const hasHigherTax = Number(tariff.taxRate ?? 0) > Number(formerTariff.taxRate ?? 0);
+  return hasHigherPrice || hasHigherMinimum || hasHigherFee || hasHigherTax;
 }
 
 const millisecondsPerHour = 3_600_000;
@@ -57,29 +60,40 @@ export function tariffNoticePeriod({ rules, bookings }: Asset): number {
   return longestCutOff + days(1);
 }
 
-export function priceQuantity(tariff: Tariff, member: boolean, quantity: Quantity): Priced {
+/** `quantity` is that of all pieces together. */
+export function priceQuantity(tariff: Tariff, member: boolean, quantity: Quantity, use: Pieces = {}): Priced {
   const rate = member ? tariff.member : tariff.nonMember;
   const unroundedAmount = priceTimes(rate, new Decimal(quantity.value));
-  const { minimumCharge } = tariff;
-  const minimumApplied = minimumCharge !== undefined && unroundedAmount.lt(moneyToDecimal(minimumCharge));
-  const amount = minimumApplied ? minimumCharge : roundMoney(unroundedAmount, rate.currency);
+  const minimum = money((tariff.minimumCharge?.minor ?? 0) * piecesOf(use), rate.currency);
+  const minimumApplied = tariff.minimumCharge !== undefined && unroundedAmount.lt(moneyToDecimal(minimum));
+  const amount = minimumApplied ? minimum : roundMoney(unroundedAmount, rate.currency);
   return { rate, quantity, amount, minimumApplied };
 }
 
-type Priceable = Pick<Asset, 'tariffs' | 'meterUnit' | 'currency'>;
+type Priceable = Pick<Asset, 'tariffs' | 'meterUnit' | 'currency' | 'owner' | 'rules'>;
+
+export const getHireTerms = ({ owner, rules }: Priceable, tariff: Tariff | undefined): HireTerms => ({
+  taxRate: tariff?.taxRate,
+  fee: owner.enterpriseId === undefined ? undefined : (rules.associationFee ?? '0'),
+});
+
+/** What this quantity would be billed, with tax. */
+export const quoteQuantity = (asset: Priceable, ...use: Parameters<typeof priceQuantity>): Money =>
+  calculateHireBill(priceQuantity(...use).amount, getHireTerms(asset, use[0])).amount;
 
 /**
- * Returns the expected price of a booking, which is zero without a tariff. A price by the hour or by the booking is
+ * Returns the expected bill of a booking, which is zero without a tariff. A price by the hour or by the booking is
  * known in advance. A price by the meter is not, so the result is then the minimum charge, or null if there is none.
  */
-export function expectedCharge(asset: Priceable, slot: Slot, member: boolean): Money | null {
-  const tariff = tariffAt(asset, slot.start);
+export function expectedCharge(asset: Priceable, wanted: Demand, member: boolean): Money | null {
+  const tariff = tariffAt(asset, wanted.start);
   if (!tariff) return money(0, asset.currency);
   const { basis, minimumCharge } = tariff;
   // A meter that counts hours is expected to count the booked hours.
-  if (basis === 'METER' && asset.meterUnit !== hourUnit) return minimumCharge?.minor ? minimumCharge : null;
-  const quantity = basis === 'BOOKING' ? oneBooking : hours(minutesBetween(slot.start, slot.end));
-  return priceQuantity(tariff, member, quantity).amount;
+  if (basis === 'METER' && asset.meterUnit !== hourUnit)
+    return minimumCharge?.minor ? quoteQuantity(asset, tariff, member, hours(0)) : null;
+  const minutes = minutesBetween(wanted.start, wanted.end) * piecesOf(wanted);
+  return quoteQuantity(asset, tariff, member, basis === 'BOOKING' ? countBookings(wanted) : hours(minutes), wanted);
 }
 
 /** Returns the charge that was expected for a booking, or would have been if its tariff had been typed correctly. */
@@ -90,7 +104,8 @@ export function valueBooking(asset: Priceable, booking: Booking): Money | null {
 
 const hourUnit = 'h';
 
-export const oneBooking: Quantity = { value: '1', unit: 'booking' };
+/** A price by the booking is paid for each piece. */
+export const countBookings = (use: Pieces): Quantity => ({ value: String(piecesOf(use)), unit: 'booking' });
 
 /** Whole minutes. An incomplete minute is not counted. */
 export const minutesBetween = (from: Instant, until: Instant): number =>

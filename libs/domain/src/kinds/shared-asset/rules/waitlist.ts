@@ -2,11 +2,13 @@
 import type { Command, EnterpriseId, Refusal } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { refusal } from '../refusals';
-import type { Slot } from '../events/schemas';
+import type { Demand } from '../events/schemas';
 import type { Asset } from '../state/asset';
 import { isUpcoming } from '../state/bookings';
 import { overlap } from '../state/calendar';
-import { boundsRefusal, isOutOfService, unavailableRefusal } from './slots';
+import { hasPieces } from '../state/pieces';
+import { isOutOfService } from './free-times';
+import { boundsRefusal, unavailableRefusal } from './slots';
 import type { ByEnterprise } from '../../../framework/lookups';
 
 /** The most places on an asset's waiting list, since all of them may be promoted or removed in one append. */
@@ -15,7 +17,7 @@ const maxPlaces = 100;
 /** The most places of one enterprise, so that none fills the list. */
 const maxPlacesPerEnterprise = 20;
 
-type WaitlistRequest = Pick<Command<Slot & ByEnterprise>, 'data' | 'now'>;
+type WaitlistRequest = Pick<Command<Demand & ByEnterprise>, 'data' | 'now'>;
 
 /** The refusal if an enterprise can't wait for this time. */
 export function waitingRefusal(asset: Asset, { data, now }: WaitlistRequest): Refusal | undefined {
@@ -27,11 +29,11 @@ export function waitingRefusal(asset: Asset, { data, now }: WaitlistRequest): Re
   return maintenanceRefusal ?? fullRefusal(asset, data.enterpriseId);
 }
 
-/** An enterprise can't wait twice for the same time, or for a time that it has booked. */
-function overlapRefusal({ bookings }: Asset, data: WaitlistRequest['data']): Refusal | undefined {
-  const overlappingBooking = bookings.find((booking) => {
+/** An enterprise can't wait twice for the same time, or for a single piece that it has booked. */
+function overlapRefusal(asset: Asset, data: WaitlistRequest['data']): Refusal | undefined {
+  const overlappingBooking = asset.bookings.find((booking) => {
     if (booking.enterpriseId !== data.enterpriseId) return false;
-    const isBookedOrWaiting = isUpcoming(booking) || booking.status === 'WAITLISTED';
+    const isBookedOrWaiting = (isUpcoming(booking) && !hasPieces(asset)) || booking.status === 'WAITLISTED';
     return isBookedOrWaiting && overlap(booking, data);
   });
   if (!overlappingBooking) return undefined;

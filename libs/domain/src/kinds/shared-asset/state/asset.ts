@@ -4,6 +4,8 @@ import type { EnterpriseId, EventId, Instant, Money, PersonId, Quantity } from '
 import type { TradeDay } from '../../../accounts/settlement/trade-day';
 import type { Delegates } from '../../../authority/delegates';
 import type { UnconfirmedCommands } from '../../../authority/unconfirmed-commands';
+import type { HireBill } from '../../../billing/hire';
+import type { TaxedAction } from '../../../invoices/decision-lines';
 import type { UnitPrice } from '../../../framework/price';
 import type { Calendar } from './calendar';
 import type { RecordedSharedAssetEvent, WriteDown } from '../events';
@@ -30,11 +32,8 @@ interface Usage {
   readonly reviewEndsAt?: Instant;
 }
 
-interface Bill extends TradeDay {
+interface Bill extends TradeDay, HireBill {
   readonly chargeId: string;
-  readonly amount: Money;
-  /** The owner's part, if another enterprise owns the asset. */
-  readonly ownersAmount: Money;
   readonly quantity: Quantity;
   /** The event with the latest bill or comparison. */
   readonly billedBy: EventId;
@@ -82,7 +81,7 @@ export interface Booking extends BookingTerms {
   /** The event that confirmed or last extended the booking. A release needs its id to supersede the commitment. */
   readonly confirmedBy?: EventId;
   /**
-   * The highest possible fees in minor units, by the tariff for its start at the time of the confirmation. A later
+   * The highest possible fees for each piece in minor units, by the tariff for its start at the time of the confirmation. A later
    * tariff can't increase them.
    */
   readonly feesAtMost?: Readonly<Record<FeeCause, number>>;
@@ -197,7 +196,8 @@ type Registered = RecordedSharedAssetEvent<'AssetRegistered'>['data'];
  * Its phase is derived by `assetPhase`. Old bookings are removed (see
  * `withoutOldBookings`), so that the size depends on future bookings and not on the asset's age.
  */
-export interface Asset extends Omit<Registered, 'title' | 'custodians'> {
+export interface Asset
+  extends Omit<Registered, 'title' | 'custodians'>, Pick<TaxedAction, 'taxedItems' | 'taxedIncreases'> {
   readonly status: 'SHARED' | 'RETIRED';
   readonly custodians: Set<PersonId>;
   readonly registeredAt: Instant;
@@ -211,6 +211,8 @@ export interface Asset extends Omit<Registered, 'title' | 'custodians'> {
   readonly commissionedAt?: Instant;
   /** The revision of the event that last changed the access rules. */
   readonly rulesRevision?: number;
+  /** The number of pieces before each time that it was lowered. */
+  readonly formerPieces?: readonly { readonly pieces: number; readonly until: Instant }[];
   /** In the order of `startsAt`. Old tariffs that no bill can need are removed, except the current one. */
   readonly tariffs: List<Tariff>;
   /** All occupied times: bookings, maintenance, downtime and runs. */

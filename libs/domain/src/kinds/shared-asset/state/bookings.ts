@@ -1,11 +1,12 @@
 // Adds bookings to an asset and changes them, together with everything that follows from their status.
 import { Set as Ids } from 'immutable';
-import { daysBefore, Decimal, earliest, later, millisecondsBetween, type Instant } from '@jointly/kernel';
+import { daysBefore, Decimal, earliest, ifSet, later, millisecondsBetween, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { dayOf, withoutBlock, withBlock, type Block } from './calendar';
-import type { Slot } from '../events/schemas';
+import type { Demand, Slot } from '../events/schemas';
 import type { Asset, Booking } from './asset';
 import type { BookingStatus } from '../events/enums';
+import { piecesOf } from './pieces';
 import { requireUsage } from './usage';
 
 /** Whether the booking has its slot and the asset was not handed over yet. It can then be released or displaced. */
@@ -29,9 +30,12 @@ export const countsToQuota = ({ status }: Booking): boolean => countedStatuses.i
 
 export const minutesOf = ({ start, end }: Slot): number => millisecondsBetween(start, end) / 60_000;
 
-/** The part of the booked time that is released, from 0 to 1. An enterprise that keeps 1 of 4 hours releases 0.75. */
-export function partReleased(booking: Slot, kept?: Slot): Decimal {
-  const keptFraction = kept ? new Decimal(minutesOf(kept)).div(minutesOf(booking)) : 0;
+/** The minutes of all pieces together. */
+export const pieceMinutesOf = (demand: Demand): number => minutesOf(demand) * piecesOf(demand);
+
+/** The part of a booking that is released, from 0 to 1. Keeping 1 of 4 hours, or 3 of 12 pieces, releases 0.75. */
+export function partReleased(booking: Demand, kept?: Demand): Decimal {
+  const keptFraction = kept ? new Decimal(pieceMinutesOf(kept)).div(pieceMinutesOf(booking)) : 0;
   return new Decimal(1).minus(keptFraction);
 }
 
@@ -87,7 +91,9 @@ export function findBookingBlock(booking: Booking): Block | undefined {
   const { handedOverAt = booking.start, returnedAt = booking.end } = booking.usage ?? {};
   const start = earliest(booking.start, handedOverAt);
   const end = earliest(booking.end, returnedAt);
-  return start < end ? { id: booking.bookingId, of: 'BOOKING', start, end } : undefined;
+  return start < end
+    ? { id: booking.bookingId, of: 'BOOKING', start, end, ...ifSet({ pieces: booking.pieces }) }
+    : undefined;
 }
 
 /** Adds a booking's minutes to its enterprise's quota, or deducts them if `sign` is -1. */
@@ -98,7 +104,7 @@ function addToQuotaUse(use: Asset['quotaUse'], booking: Booking | undefined, sig
   let newUse = use;
   for (const part of minutesByPeriod) {
     const key = quotaKey(booking.enterpriseId, part.period);
-    const minutes = newUse.get(key, 0) + sign * part.minutes;
+    const minutes = newUse.get(key, 0) + sign * part.minutes * piecesOf(booking);
     newUse = minutes === 0 ? newUse.delete(key) : newUse.set(key, minutes);
   }
   return newUse;
@@ -173,7 +179,3 @@ function removeFromAgenda(agenda: Agenda, booking: Booking | undefined): Agenda 
   if (day !== firstDay(agenda)) firstDays.set(newAgenda, firstDay(agenda));
   return newAgenda;
 }
-
-/** The booking during which the asset is in use now. */
-export const currentUse = ({ bookings }: Pick<Asset, 'bookings'>): Booking | undefined =>
-  bookings.find(({ status }) => status === 'IN_USE');

@@ -21,7 +21,7 @@ import { isUnderway } from './phase';
 import type { Slot } from '../events/schemas';
 import { snapshot } from './snapshot';
 import { quotaParts } from '../rules/local-time';
-import { isTaken } from '../rules/slots';
+import { isTaken } from '../rules/free-times';
 import { quotaRefusal } from '../rules/booking-terms';
 import type { Asset, Booking, SharedAssetState } from './asset';
 

@@ -2,10 +2,10 @@
 import { List, Map } from 'immutable';
 import { range, sortBy } from 'es-toolkit';
 import type { Instant } from '@jointly/kernel';
-import type { Slot } from '../events/schemas';
+import type { Demand, Slot } from '../events/schemas';
 
-/** Something that occupies a period. */
-export interface Block extends Slot {
+/** Something that occupies a period. A booking takes its pieces, and anything else takes all. */
+export interface Block extends Demand {
   readonly id: string;
   readonly of: 'BOOKING' | 'DOWNTIME' | 'MAINTENANCE' | 'RUN';
 }

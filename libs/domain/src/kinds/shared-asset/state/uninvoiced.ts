@@ -1,11 +1,12 @@
 // If an asset's uses are invoiced monthly, their bills wait in the queue `uninvoiced` until the month ends. A corrected
 // bill is queued too, and counts with its difference to the earlier bill. If it lowers an invoice that was issued
-// already, it names that invoice in `credits`, and gets a credit note at once.
+// already, it names that invoice in `credits`, and gets a credit note at once. A bill with tax always gets an invoice,
+// so it passes through the queue even if uses are charged one by one.
 import { difference, partition, sumBy } from 'es-toolkit';
 import { ifSet } from '@jointly/kernel';
 import type { Asset, Booking, UninvoicedUse } from './asset';
 
-/** An invoice has no more lines than this. */
+/** An invoice has no more lines than this. A bill needs one, or up to three if it states or corrects tax. */
 const mostLines = 1400;
 
 /** Bills with the same key go onto the same invoice. Uses of an earlier month get their own, which counts then. */
@@ -17,12 +18,20 @@ export function usesOfNextInvoice({ uninvoiced = [] }: Asset): UninvoicedUse[] {
   const [firstUse] = uninvoiced;
   if (!firstUse) return [];
   const invoiceKey = buildInvoiceKey(firstUse);
-  return uninvoiced.filter((use) => buildInvoiceKey(use) === invoiceKey).slice(0, mostLines);
+  const uses = uninvoiced.filter((use) => buildInvoiceKey(use) === invoiceKey);
+  return uses.slice(0, uses.some(({ tax, replaces }) => tax ?? replaces?.tax) ? mostLines / 3 : mostLines);
 }
 
 /** What a bill adds to the one that it replaces, in minor units. */
 export const calculateBillDifference = ({ amount, replaces }: Pick<UninvoicedUse, 'amount' | 'replaces'>): number =>
   amount.minor - (replaces?.amount.minor ?? 0);
+
+/** What a bill adds to the association's tax, in minor units. */
+export const calculateTaxDifference = ({ tax, replaces }: Pick<UninvoicedUse, 'tax' | 'replaces'>): number =>
+  (tax?.minor ?? 0) - (replaces?.tax?.minor ?? 0);
+
+export const changesAmounts = (bill: Pick<UninvoicedUse, 'amount' | 'tax' | 'replaces'>): boolean =>
+  calculateBillDifference(bill) !== 0 || calculateTaxDifference(bill) !== 0;
 
 /** What a bill adds to the earnings of the asset's owner, in minor units. */
 export const calculateOwnersDifference = ({ owner, replaces }: Pick<UninvoicedUse, 'owner' | 'replaces'>): number =>

@@ -1,5 +1,5 @@
 // Notes the uses and joint runs of a shared asset, and their bills.
-import { amountAt, tariffAt, type Asset, type SharedAssetEvent } from '@jointly/domain';
+import { amountAt, calculateNetHire, tariffAt, type Asset, type SharedAssetEvent } from '@jointly/domain';
 import { daysAfter, type DataOfType, type Instant } from '@jointly/kernel';
 import { daysToBill, type Note, type Supply } from './note';
 
@@ -25,10 +25,14 @@ export function noteUses(event: SharedAssetEvent, asset: Asset): Note<Supply>[] 
 /** Until its bill, a use is worth the booked hours at the members' tariff, or else the minimum charge. */
 function noteStart(asset: Asset, use: Data<'AssetHandedOver' | 'UseEntered'>, at: Instant): Note<Supply> {
   const { bookingId: id, enterpriseId: enterprise } = use;
-  const { start = at, end = at } = asset.bookings.get(id) ?? {};
+  const { start = at, end = at, pieces = 1 } = asset.bookings.get(id) ?? {};
   const tariff = tariffAt(asset, at);
-  const hours = { value: ((Date.parse(end) - Date.parse(start)) / millisecondsPerHour).toFixed(2), unit: 'h' };
-  const worth = tariff?.basis === 'HOUR' ? amountAt(tariff.member, hours).minor : (tariff?.minimumCharge?.minor ?? 0);
+  const hours = {
+    value: (((Date.parse(end) - Date.parse(start)) * pieces) / millisecondsPerHour).toFixed(2),
+    unit: 'h',
+  };
+  const worth =
+    tariff?.basis === 'HOUR' ? amountAt(tariff.member, hours).minor : (tariff?.minimumCharge?.minor ?? 0) * pieces;
   const billBy = daysAfter(end, daysToBill.known);
   const booked = tariff?.basis === 'HOUR' && { bookedWorth: worth };
   return { id, part: id, kind: 'USE', enterprise, at, worth, billBy, isWithdrawn: false, ...booked, ...unbilled };
@@ -37,7 +41,7 @@ function noteStart(asset: Asset, use: Data<'AssetHandedOver' | 'UseEntered'>, at
 /** Guests and the owner have terms of their own, and a minimum charge is no price for a unit. These are not compared. */
 function noteBill({ owner }: Asset, bill: Data<'UsageBilled'>): Note<Supply> {
   const { bookingId: id, amount, quantity, rate, replaces, invoiceAt } = bill;
-  const minor = rate && bill.minimumApplied ? amountAt(rate, quantity).minor : amount.minor;
+  const minor = rate && bill.minimumApplied ? amountAt(rate, quantity).minor : calculateNetHire(bill);
   const isCompared = bill.member && bill.enterpriseId !== owner.enterpriseId;
   const isTakenBack = replaces !== undefined && amount.minor === 0;
   return {

@@ -16,8 +16,9 @@ import {
 import type { SharedAssetEvent } from '../../events';
 import { refusal } from '../../refusals';
 import { isCommissioned, isOwnBooking, type AssetRule, type OfBooking } from '../../rules/asset';
-import { slotSchema, bookingIdField, type Slot } from '../../events/schemas';
-import { isOutOfService, isTaken, slotRefusal } from '../../rules/slots';
+import { slotSchema, bookingIdField, piecesField, type Demand, type Slot } from '../../events/schemas';
+import { isOutOfService, isTaken } from '../../rules/free-times';
+import { slotRefusal } from '../../rules/slots';
 import { waitingRefusal } from '../../rules/waitlist';
 import type { Asset, Booking } from '../../state/asset';
 import { memberAssetCommand } from '../asset-command';
@@ -31,6 +32,7 @@ export const newBookingId = (command: CommandId, part = ''): string => newId('bo
 /** The input fields of every command that asks for a period of use. */
 export const requestFields = {
   ...slotSchema.properties,
+  ...piecesField,
   purpose: optional(
     personalText(nameSchema),
     'The purpose. Only the enterprise and the people who keep the asset see it.',
@@ -47,7 +49,7 @@ export const needsNoApproval: AssetRule = ({ rules }) =>
 
 interface NewBooking {
   readonly bookingId: string;
-  readonly slot: Slot;
+  readonly slot: Demand;
   readonly seriesId?: string;
   /** If set, this replaces the usual grace period, in which a new booking can be taken back for free. */
   readonly grace?: Pick<Booking, 'graceEndsAt'>;
@@ -79,7 +81,7 @@ export function newBookingEvents(
 }
 
 type Request = Command<
-  Slot & {
+  Demand & {
     readonly enterpriseId: EnterpriseId;
     readonly insteadOf?: string;
     readonly hold?: boolean;
@@ -131,10 +133,9 @@ export const RequestBooking = memberAssetCommand({
     const { data, id, now } = command;
     const { assetId, enterpriseId } = data;
     const bookingId = newBookingId(id);
-    const slot = slotOf(data);
     if (joinsTheWaitlist(asset, command))
-      return accept({ type: 'WaitlistJoined', data: bookingTerms(asset, data, slot, bookingId, known) });
-    const [requestedEvent, ...confirmationEvents] = newBookingEvents(command, asset, { bookingId, slot }, known);
+      return accept({ type: 'WaitlistJoined', data: bookingTerms(asset, data, data, bookingId, known) });
+    const [requestedEvent, ...confirmationEvents] = newBookingEvents(command, asset, { bookingId, slot: data }, known);
     // A hold leaves out the confirmation. The enterprise sends `ConfirmBooking` later.
     if (!data.hold) return accept(requestedEvent, ...confirmationEvents);
     const holdData = { assetId, bookingId, enterpriseId, expiresAt: holdUntil(asset, data, now) };

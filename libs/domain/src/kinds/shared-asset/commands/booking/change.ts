@@ -1,10 +1,10 @@
-// An enterprise shortens a booking, or moves it to another time.
+// An enterprise shortens a booking, moves it to another time, or changes its number of pieces.
 import { omit } from 'es-toolkit';
-import { accept, earliest, ifSet, latest, orThrow, type Command, type Instant } from '@jointly/kernel';
+import { accept, earliest, ifSet, latest, optional, orThrow, type Command, type Instant } from '@jointly/kernel';
 import { paperRecordedEvent, withoutFreeText, type MemberLookups } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { SharedAssetEvent } from '../../events';
-import { bookingIdField, type Slot } from '../../events/schemas';
+import { bookingIdField, piecesSchema, type Demand } from '../../events/schemas';
 import { refusal } from '../../refusals';
 import { isOwnBooking, onBooking, type AssetRule, type OfBooking } from '../../rules/asset';
 import { bookingTerms, mayBook, quotaRefusal, type BookingRequest } from '../../rules/booking-terms';
@@ -13,7 +13,8 @@ import { partRefusal, slotRefusal } from '../../rules/slots';
 import type { Asset, Booking } from '../../state/asset';
 import { isUpcoming, bookingIds, withBooking } from '../../state/bookings';
 import { overlap } from '../../state/calendar';
-import { newBookingEvents, newBookingId, slotOf, requestFields } from './booking';
+import { piecesOf } from '../../state/pieces';
+import { newBookingEvents, newBookingId, requestFields } from './booking';
 import { memberAssetCommand } from '../asset-command';
 import { quoteRelease, bookingReleaseEvents } from './release';
 
@@ -22,28 +23,41 @@ const isBooked = onBooking((booking) => {
   return isUpcoming(booking) ? undefined : refusal('NOT_RELEASABLE');
 });
 
-const isWithin = (part: Slot, whole: Slot): boolean => part.start >= whole.start && part.end <= whole.end;
+/** A change that names no number keeps the booked one. */
+const withBookedPieces = ({ start, end, pieces }: Demand, booking: Booking): Demand => ({
+  start,
+  end,
+  ...ifSet({ pieces: pieces ?? booking.pieces }),
+});
 
-/** Returns the time that the booking and the wanted time have in common, if they overlap. */
-const findKeptTime = (booking: Slot, wanted: Slot): Slot | undefined =>
-  overlap(booking, wanted)
-    ? { start: latest(booking.start, wanted.start), end: earliest(booking.end, wanted.end) }
-    : undefined;
+const isWithin = (part: Demand, whole: Demand): boolean =>
+  part.start >= whole.start && part.end <= whole.end && piecesOf(part) <= piecesOf(whole);
+
+/** Returns the time and the pieces that the booking and the change have in common, if they overlap. */
+export function findKeptPart(booking: Booking, wanted: Demand): Demand | undefined {
+  if (!overlap(booking, wanted)) return undefined;
+  const pieces = booking.pieces && Math.min(booking.pieces, wanted.pieces ?? booking.pieces);
+  return { start: latest(booking.start, wanted.start), end: earliest(booking.end, wanted.end), ...ifSet({ pieces }) };
+}
 
 /**
  * A shorter time must be a valid part of the booking. Any other time must pass the rules for a new booking, which are
  * checked as if the former booking were released.
  */
-const canBeChanged: AssetRule<Slot & OfBooking> = (asset, { data, now }) => {
-  const booking = getOrThrow(asset.bookings, data.bookingId);
+const canBeChanged: AssetRule<Demand & OfBooking> = (asset, { data: change, now }) => {
+  const booking = getOrThrow(asset.bookings, change.bookingId);
+  const data = withBookedPieces(change, booking);
   if (isWithin(data, booking)) return partRefusal(asset, booking, data, now);
   const assetAfterRelease = withBooking(asset, { ...booking, status: 'RELEASED', closedAt: now });
-  return slotRefusal(assetAfterRelease, data, now) ?? quotaRefusal(assetAfterRelease, booking.enterpriseId, data);
+  return (
+    slotRefusal(assetAfterRelease, { ...data, enterpriseId: booking.enterpriseId }, now) ??
+    quotaRefusal(assetAfterRelease, booking.enterpriseId, data)
+  );
 };
 
 /** Returns what it costs now to release the part of the booking that the wanted time leaves out. */
-export const quoteChange = (asset: Asset, booking: Booking, wanted: Slot, now: Instant) =>
-  quoteRelease(asset, booking, now, findKeptTime(booking, wanted));
+export const quoteChange = (asset: Asset, booking: Booking, wanted: Demand, now: Instant) =>
+  quoteRelease(asset, booking, now, findKeptPart(booking, wanted));
 
 /**
  * Releases the booking by the usual rules, and makes a new booking in its place. Only then is the freed time offered to
@@ -52,23 +66,27 @@ export const quoteChange = (asset: Asset, booking: Booking, wanted: Slot, now: I
 export const ChangeBooking = memberAssetCommand({
   type: 'ChangeBooking',
   description:
-    'An enterprise shortens a booking, or moves it to another time by the rules for a new booking. After the cut-off, the time that it gives back counts as a late release. It takes two people if a move is recorded from a signed paper.',
-  fields: { ...bookingIdField, ...requestFields },
+    'An enterprise shortens a booking, gives back pieces, or asks for another time or more pieces by the rules for a new booking. After the cut-off, what it gives back counts as a late release. It takes two people if a move is recorded from a signed paper.',
+  fields: {
+    ...bookingIdField,
+    ...requestFields,
+    pieces: optional(piecesSchema, 'How many pieces it takes. Absent for as many as before.'),
+  },
   mandate: 'BOOK',
   rules: [isOwnBooking, isBooked, canBeChanged, mayBook],
   decide: (command, asset, known) => {
     const { data, now } = command;
     const formerBooking = getOrThrow(asset.bookings, data.bookingId);
     const { consent } = data;
-    const isMoved = !isWithin(data, formerBooking);
+    const isMoved = !isWithin(withBookedPieces(data, formerBooking), formerBooking);
     // A new time binds the member, as a new booking does. So a move from a signed paper is only recorded here, and
     // waits until another person confirms it.
     if (isMoved && consent.how === 'RECORDED_ON_BEHALF')
       return accept(
         paperRecordedEvent(command, withoutFreeText(omit(data, ['consent']), requestFields), consent.evidence),
       );
-    const keptTime = findKeptTime(formerBooking, data);
-    const releaseEvents = bookingReleaseEvents(asset, formerBooking, { consent }, now, keptTime);
+    const keptPart = findKeptPart(formerBooking, data);
+    const releaseEvents = bookingReleaseEvents(asset, formerBooking, { consent }, now, keptPart);
     const replacement = isMoved
       ? movedEvents(command, stateAfter(asset, releaseEvents, now), formerBooking, known)
       : shortenedEvents(command, asset, formerBooking, known);
@@ -82,14 +100,14 @@ export const ChangeBooking = memberAssetCommand({
  * release free.
  */
 function movedEvents(
-  command: Command<BookingRequest & Slot>,
+  command: Command<BookingRequest & Demand>,
   asset: Asset,
   formerBooking: Booking,
   known: MemberLookups,
 ): SharedAssetEvent[] {
   const { id, data } = command;
   const { seriesId, graceEndsAt, bookingId: insteadOf } = formerBooking;
-  const booking = { bookingId: newBookingId(id), slot: slotOf(data), ...ifSet({ seriesId }) };
+  const booking = { bookingId: newBookingId(id), slot: withBookedPieces(data, formerBooking), ...ifSet({ seriesId }) };
   if (!overlap(formerBooking, data)) return newBookingEvents(command, asset, booking, known);
   const replacingCommand = { ...command, data: { ...data, insteadOf } };
   return newBookingEvents(replacingCommand, asset, { ...booking, grace: ifSet({ graceEndsAt }) }, known);
@@ -97,7 +115,7 @@ function movedEvents(
 
 /** Replaces a booking with a shorter one. The status stays, so what was approved is not approved again. */
 function shortenedEvents(
-  { id, data }: Command<BookingRequest & Slot>,
+  { id, data }: Command<BookingRequest & Demand>,
   asset: Asset,
   formerBooking: Booking,
   known: MemberLookups,
@@ -105,7 +123,7 @@ function shortenedEvents(
   const bookingId = newBookingId(id);
   const { seriesId, status, expiresAt, graceEndsAt } = formerBooking;
   const terms = {
-    ...bookingTerms(asset, data, slotOf(data), bookingId, known),
+    ...bookingTerms(asset, data, withBookedPieces(data, formerBooking), bookingId, known),
     ...ifSet({ seriesId, graceEndsAt }),
     insteadOf: formerBooking.bookingId,
   };

@@ -13,7 +13,8 @@ import {
 } from '../../../../testing';
 import { listProposalChanges } from '../../../../catalogue/changes';
 import { ChangeAccessRules, ChangeBooking, ExtendBooking, ReleaseBooking, RequestBooking } from '..';
-import { freeSlots, slotRefusal } from '../../rules/slots';
+import { freeSlots } from '../../rules/free-times';
+import { slotRefusal } from '../../rules/slots';
 
 // The asset is open from 5:00 to 15:00 in UTC.
 const friday = (time: string) => january(9, time);

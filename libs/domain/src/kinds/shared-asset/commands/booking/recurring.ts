@@ -9,7 +9,9 @@ import { listOccurrences } from '../../rules/recurrence';
 import { refusal } from '../../refusals';
 import { isCommissioned, type AssetRule } from '../../rules/asset';
 import { occurrenceLimit, recurrenceFields, type Recurrence, type Slot } from '../../events/schemas';
-import { basicSlotRefusal, calculateBookingHorizon } from '../../rules/slots';
+import { calculateBookingHorizon } from '../../rules/free-times';
+import { basicSlotRefusal, piecesRefusal } from '../../rules/slots';
+import { piecesOf } from '../../state/pieces';
 import type { Asset } from '../../state/asset';
 import { onConflictSchema } from '../../events/enums';
 import { memberAssetCommand } from '../asset-command';
@@ -46,7 +48,7 @@ export const RequestRecurringBooking = memberAssetCommand({
   mandate: 'BOOK',
   // If it is recorded from a signed paper, another person has to confirm it.
   binds: true,
-  rules: [isCommissioned, mayBook, endsInTime],
+  rules: [isCommissioned, mayBook, endsInTime, (asset, { data }) => piecesRefusal(asset, data)],
   decide: (command, asset, known) => {
     const { lastAt = calculateBookingHorizon(asset, command.now), onConflict } = command.data;
     const slots = listOccurrences({ ...command.data, lastAt }, asset.timeZone, maxBookingsPerAppend(command.data));
@@ -94,10 +96,12 @@ function planSeries(command: SeriesCommand, asset: Asset, slots: readonly Slot[]
   const skipped: Skipped[] = [];
   let assetAfter = asset;
   for (const [index, slot] of slots.entries()) {
-    const skipRefusal = basicSlotRefusal(assetAfter, slot, now) ?? quotaRefusal(assetAfter, data.enterpriseId, slot);
+    const wanted = { ...slot, pieces: piecesOf(data) };
+    const skipRefusal =
+      basicSlotRefusal(assetAfter, wanted, now) ?? quotaRefusal(assetAfter, data.enterpriseId, wanted);
     if (skipRefusal) skipped.push({ ...slot, code: skipRefusal.code });
     else {
-      const terms = { bookingId: newBookingId(id, String(index)), slot, seriesId: newSeriesId(id) };
+      const terms = { bookingId: newBookingId(id, String(index)), slot: wanted, seriesId: newSeriesId(id) };
       const events = newBookingEvents(command, asset, terms, known);
       booked.push(events);
       assetAfter = stateAfter(assetAfter, events, now);

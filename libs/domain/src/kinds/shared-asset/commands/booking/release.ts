@@ -9,19 +9,20 @@ import type { Consent } from '../../../../parts/evidence';
 import { instantSchema, reasonSchema } from '../../../../framework/schemas';
 import { withSameFigures } from '../../../../framework/replacing';
 import { bookingFeeEvents } from '../../rules/billing';
-import { currentUse, isUpcoming, bookingIds, partReleased } from '../../state/bookings';
+import { isUpcoming, bookingIds, partReleased } from '../../state/bookings';
 import { allActForEnterprise } from '../../state/downtimes';
 import type { SharedAssetEvent } from '../../events';
 import { withPromotions } from '../../rules/freeing';
 import { refusal } from '../../refusals';
 import { isOwnBooking, onBooking, type AssetRule } from '../../rules/asset';
-import { bookingIdField, type Slot } from '../../events/schemas';
+import { bookingIdField, type Demand } from '../../events/schemas';
 import type { Asset, Booking } from '../../state/asset';
 import { memberAssetCommand } from '../asset-command';
 import { isInGrace } from '../../rules/booking-terms';
 import { expectedCharge } from '../../rules/tariffs';
 import { tariffAt } from '../../state/tariffs';
-import { findOtherUse } from '../../rules/excuses';
+import { blocksWithin } from '../../state/calendar';
+import { leaveTooFew, listUsesInHand, wasHeldByOthers } from '../../state/pieces';
 
 const isReleasable = onBooking((booking) =>
   isUpcoming(booking) || booking.status === 'WAITLISTED' ? undefined : refusal('NOT_RELEASABLE'),
@@ -102,7 +103,7 @@ export function bookingReleaseEvents(
   booking: Booking,
   terms: ReleaseTerms & { readonly askedAt?: Instant },
   now: Instant,
-  kept?: Slot,
+  kept?: Demand,
 ): SharedAssetEvent[] {
   const wasAskedInTime = terms.askedAt !== undefined && terms.askedAt < booking.cutOffAt;
   const isLate = booking.cutOffPassed && !wasAskedInTime && !isFreeToRelease(asset, booking, now, kept);
@@ -112,14 +113,14 @@ export function bookingReleaseEvents(
 }
 
 /** Returns whether a release would be late now, and its fee. `kept` is a part of the time that the enterprise keeps. */
-export function quoteRelease(asset: Asset, booking: Booking, now: Instant, kept?: Slot) {
+export function quoteRelease(asset: Asset, booking: Booking, now: Instant, kept?: Demand) {
   const isPastCutOff = booking.status === 'CONFIRMED' && booking.cutOffAt <= now;
   const isLate = isPastCutOff && !isFreeToRelease(asset, booking, now, kept);
   const [feeEvent] = isLate ? bookingFeeEvents(asset, booking, 'LATE_RELEASE', now, partReleased(booking, kept)) : [];
   return { isLate, fee: feeEvent?.type === 'BookingFeeCharged' ? feeEvent.data.amount : null };
 }
 
-const isFreeToRelease = (asset: Asset, booking: Booking, now: Instant, kept?: Slot): boolean =>
+const isFreeToRelease = (asset: Asset, booking: Booking, now: Instant, kept?: Demand): boolean =>
   partReleased(booking, kept).isZero() ||
   isInGrace(booking, now) ||
   isDearerThanBooked(asset, booking) ||
@@ -150,9 +151,11 @@ function isDownAtStart(asset: Asset, booking: Booking, now: Instant): boolean {
 /** Whether the asset is not available when the booking begins: it is out of service, or was not returned in time. */
 function isUnavailable(asset: Asset, booking: Booking, now: Instant): boolean {
   if (isDownAtStart(asset, booking, now)) return true;
-  const bookingInUse = currentUse(asset);
-  const isReturnOverdue = bookingInUse !== undefined && bookingInUse.end <= now;
-  if (isReturnOverdue) return true;
-  const sinceStart = { start: booking.start, end: now };
-  return findOtherUse(asset, booking, sinceStart) !== undefined;
+  // Nobody knows when overdue pieces will be back, so they count as taken for all of the booked time.
+  const overdue = listUsesInHand(asset).flatMap((use) =>
+    use.end <= now ? { ...use, start: booking.start, end: booking.end } : [],
+  );
+  const others = blocksWithin(asset.calendar, booking).filter(({ id }) => id !== booking.bookingId);
+  if (overdue.length > 0 && leaveTooFew(asset, booking, [...overdue, ...others])) return true;
+  return wasHeldByOthers(asset, booking, { start: booking.start, end: now });
 }

@@ -6,6 +6,7 @@ import { withAnyInput } from '../../../../framework/replacing';
 import { detailFields } from '../../events';
 import type { Owner } from '../../events/schemas';
 import { refusal } from '../../refusals';
+import { meterRefusal } from '../../rules/access-rules';
 import type { AssetRule } from '../../rules/asset';
 import { shareCap, sharesIssued } from '../../rules/shares';
 import { assetCommand } from '../asset-command';
@@ -43,7 +44,7 @@ const keepsPriceInItsBook: Rule = ({ owner, acquisition, recorded }, { data }) =
  * A meter can't be added or removed once the asset is in service, or once a tariff, a baseline or the maintenance plan
  * counts by the meter. The meter's unit can always be renamed.
  */
-const keepsNeededMeter: Rule = ({ meterUnit, commissionedAt, tariffs, baselines, plan }, { data }) => {
+const keepsNeededMeter: Rule = ({ meterUnit, commissionedAt, tariffs, baselines, plan, rules }, { data }) => {
   const hadMeter = meterUnit !== undefined;
   const hasMeter = data.meterUnit !== undefined;
   if (hadMeter === hasMeter) return undefined;
@@ -52,7 +53,7 @@ const keepsNeededMeter: Rule = ({ meterUnit, commissionedAt, tariffs, baselines,
   const isCommissioned = commissionedAt !== undefined;
   const isMaintainedByMeter = plan?.everyUnits !== undefined;
   const isMeterFixed = isCommissioned || isPricedByMeter || isMaintainedByMeter;
-  return isMeterFixed ? refusal('METER_IS_FIXED') : undefined;
+  return isMeterFixed ? refusal('METER_IS_FIXED') : meterRefusal(data.meterUnit, rules, 'meterUnit');
 };
 
 /** The new share capital must be valid, and must have room for the shares that were issued already. */

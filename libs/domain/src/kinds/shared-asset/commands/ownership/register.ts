@@ -12,7 +12,7 @@ import { bookField, withCluster } from '../../../../framework/lookups';
 import { objectSchema, suggestionField } from '../../../../framework/schemas';
 import { associationStream, enterpriseStream, newOwnedIdOf, sharedAssetStream } from '../../../../framework/streams';
 import { timeZoneRefusal } from '../../../../parts/time-zone';
-import { accessRulesRefusal } from '../../rules/access-rules';
+import { accessRulesRefusal, meterRefusal } from '../../rules/access-rules';
 import { custodiansAreKnown, lookUpCustodians } from './custodians';
 import { assetFields, ownershipFields, proposedFields } from '../../events';
 import { refusal } from '../../refusals';
@@ -77,7 +77,8 @@ const anyoneCanHoldShares: Rule = ({ data: { shareCapital } }) =>
 
 const timeZoneIsKnown: Rule = ({ data }) => (data.timeZone === undefined ? undefined : timeZoneRefusal(data.timeZone));
 
-const rulesMakeSense: Rule = ({ data: { rules } }) => accessRulesRefusal(rules);
+const rulesMakeSense: Rule = ({ data: { rules, meterUnit } }) =>
+  accessRulesRefusal(rules) ?? meterRefusal(meterUnit, rules, 'meterUnit');
 
 const setUpNames = Object.keys(setUpFields) as (keyof SetUp)[];
 

@@ -31,7 +31,8 @@ import { depreciationEvents, isInBooks } from '../../rules/depreciation-entries'
 import { displaceBookings } from '../../rules/freeing';
 import { displacementRefusal } from '../../rules/upkeep';
 import type { Asset, SharedAssetState } from '../../state/asset';
-import { currentUse, bookingIds } from '../../state/bookings';
+import { bookingIds } from '../../state/bookings';
+import { listUsesInHand } from '../../state/pieces';
 import { assetCommand } from '../asset-command';
 
 const fields = {
@@ -57,7 +58,7 @@ const isValidSale: AssetRule<Retirement, CreditorLookups> = (asset, { data }, { 
 
 const canBeRetired: AssetRule<unknown, FundingLookups> = (asset, _command, { funding }) => {
   if (asset.retiredAt) return undefined;
-  if (currentUse(asset)) return refusal('ASSET_IN_HAND', { instead: 'Record its return first.' });
+  if (listUsesInHand(asset).length > 0) return refusal('ASSET_IN_HAND', { instead: 'Record its return first.' });
   // Money that was raised for an asset which was never acquired has to be returned first.
   const wasAcquired = asset.acquisition !== undefined;
   return fundsHeldRefusal(funding.state, wasAcquired);

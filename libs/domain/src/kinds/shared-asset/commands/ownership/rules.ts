@@ -1,14 +1,15 @@
 // Changes the access rules and the custodians of an asset.
-import { accept, described, recordAs } from '@jointly/kernel';
+import { accept, described, inputRefusal, recordAs } from '@jointly/kernel';
 import { requiresRole, needsSecondPerson } from '../../../../authority';
 import { withAssociation } from '../../../../framework/lookups';
 import { withAnyInput } from '../../../../framework/replacing';
-import { accessRulesRefusal, withKeptRules } from '../../rules/access-rules';
+import { accessRulesRefusal, countNeededPieces, meterRefusal, withKeptRules } from '../../rules/access-rules';
 import { withPromotions } from '../../rules/freeing';
 import { CustodiansNamed } from '../../events';
 import { refusal } from '../../refusals';
 import { isInService, type AssetRule } from '../../rules/asset';
-import { accessRulesSchema, rulesVersionSchema } from '../../events/schemas';
+import { accessRulesSchema, rulesVersionSchema, type AccessRules } from '../../events/schemas';
+import { piecesOf } from '../../state/pieces';
 import { custodiansAreKnown, lookUpCustodians } from './custodians';
 import { assetCommand } from '../asset-command';
 
@@ -19,6 +20,14 @@ const changesTheRulesInForce: AssetRule<{ readonly rulesVersion: number }> = ({ 
   data.rulesVersion === rulesVersion
     ? undefined
     : refusal('STALE_RULES', { version: rulesVersion, field: 'rulesVersion' });
+
+const keepsBookedPieces: AssetRule<{ readonly rules: AccessRules }> = (asset, { data: { rules }, now }) => {
+  if (rules.pieces === undefined || rules.pieces >= piecesOf(asset.rules)) return undefined;
+  const needed = countNeededPieces(asset, now);
+  return rules.pieces < needed
+    ? inputRefusal('rules.pieces', `must be at least ${needed}, since so many are booked or out`)
+    : undefined;
+};
 
 export const ChangeAccessRules = needsSecondPerson(
   assetCommand({
@@ -32,11 +41,16 @@ export const ChangeAccessRules = needsSecondPerson(
       ),
       rules: described(
         accessRulesSchema,
-        'All rules, in their new version. `pauseMinutes` and `canBeKeptOvernight` stay as they are if they are absent.',
+        'All rules, in their new version. `pieces`, `pauseMinutes` and `canBeKeptOvernight` stay as they are if they are absent.',
       ),
     },
     allowed: [requiresRole('COORDINATOR')],
-    rules: [changesTheRulesInForce, (_asset, { data }) => accessRulesRefusal(data.rules)],
+    rules: [
+      changesTheRulesInForce,
+      ({ meterUnit }, { data }) =>
+        accessRulesRefusal(data.rules) ?? meterRefusal(meterUnit, data.rules, 'rules.pieces'),
+      keepsBookedPieces,
+    ],
     replacesWaiting: withAnyInput,
     decide: ({ data, now }, asset) => {
       const rules = withKeptRules(data.rules, asset.rules);
@@ -44,7 +58,8 @@ export const ChangeAccessRules = needsSecondPerson(
         type: 'AccessRulesChanged',
         data: { ...data, rules, rulesVersion: data.rulesVersion + 1 },
       } as const;
-      const freesTime = (rules.pauseMinutes ?? 0) < (asset.rules.pauseMinutes ?? 0);
+      const freesTime =
+        (rules.pauseMinutes ?? 0) < (asset.rules.pauseMinutes ?? 0) || piecesOf(rules) > piecesOf(asset.rules);
       return accept(...(freesTime ? withPromotions(asset, [changed], now) : [changed]));
     },
   }),

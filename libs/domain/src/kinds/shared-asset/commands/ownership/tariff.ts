@@ -1,6 +1,6 @@
 // A tariff sets the price of using an asset. A higher price needs notice, and a correction bills earlier uses again.
 import { accept, clockTolerance, later, defineIdKind, optional, type Instant, latest } from '@jointly/kernel';
-import { requiresRole, needsSecondPerson } from '../../../../authority';
+import { requiresRole, needsSecondPerson, type AssociationLookups } from '../../../../authority';
 import { noSuch } from '../../../../framework/refusals';
 import type { SharedAssetEvent } from '../../events';
 import { useRefusal } from '../../rules/billing';
@@ -15,7 +15,9 @@ import { tariffTermsSchema, type TariffTerms } from '../../events/schemas';
 import { isDearer, tariffNoticePeriod } from '../../rules/tariffs';
 import { assetCommand } from '../asset-command';
 import { areValidAmounts } from '../../../../joint-action/amounts';
-import { currentUse, isUpcoming } from '../../state/bookings';
+import { isUpcoming } from '../../state/bookings';
+import { listUsesInHand } from '../../state/pieces';
+import { taxRefusal } from '../../rules/tax';
 import { tariffAt } from '../../state/tariffs';
 import { type Asset } from '../../state/asset';
 
@@ -46,7 +48,7 @@ const isNotInThePast: AssetRule<{ readonly startsAt?: Instant }> = ({ timeZone }
 
 /** Whether somebody has booked or waits for a time, or has the asset now. */
 const isReliedOn = (asset: Asset): boolean =>
-  asset.bookings.some(isUpcoming) || !asset.waitlist.isEmpty() || currentUse(asset) !== undefined;
+  asset.bookings.some(isUpcoming) || !asset.waitlist.isEmpty() || listUsesInHand(asset).length > 0;
 
 /**
  * Returns the wanted start of the tariff, or the end of the notice period if that is later. Notice is needed for a
@@ -67,8 +69,15 @@ const leavesTimeToRelease: AssetRule<TariffInput> = (asset, { data, now }) => {
 const hasNeededMeter: AssetRule<Pick<TariffTerms, 'basis'>> = ({ meterUnit }, { data }) =>
   data.basis === 'METER' && meterUnit === undefined ? refusal('NO_METER', { field: 'basis' }) : undefined;
 
-export const tariffRules: readonly AssetRule<Omit<TariffTerms, 'startsAt'>>[] = [
+/** An asset that has had a tariff with tax can get another after the registration has ended, such as a correction. */
+const mayChargeTax: AssetRule<Pick<TariffTerms, 'taxRate'>, AssociationLookups> = (asset, { data }, known) =>
+  Number(data.taxRate) > 0 && !asset.tariffs.some(({ taxRate }) => Number(taxRate) > 0)
+    ? taxRefusal(asset, 'taxRate', known)
+    : undefined;
+
+export const tariffRules: readonly AssetRule<Omit<TariffTerms, 'startsAt'>, AssociationLookups>[] = [
   hasNeededMeter,
+  mayChargeTax,
   areValidAmounts('member', 'nonMember', 'minimumCharge', 'noShowFee', 'lateReleaseFee'),
 ];
 

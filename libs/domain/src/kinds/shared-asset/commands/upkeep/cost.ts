@@ -1,6 +1,6 @@
 // Costs of keeping and running an asset. A large one needs a second person.
 import { omit, compact } from 'es-toolkit';
-import { accept, defineIdKind, optional, type Money, ifSet } from '@jointly/kernel';
+import { accept, defineIdKind, inputRefusal, optional, type Money, ifSet } from '@jointly/kernel';
 import { mayKeepBooks, getRules, undoneByTwo, type AssociationLookups } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { objectionSchema } from '../../../../framework/schemas';
@@ -21,15 +21,28 @@ import { AssetCostRecorded, type RecordedSharedAssetEvent, type SharedAssetEvent
 import { refusal } from '../../refusals';
 import type { AssetRule } from '../../rules/asset';
 import { costRefusal } from '../../rules/costs';
+import { taxRefusal } from '../../rules/tax';
 import { assetCommand } from '../asset-command';
 import type { Asset } from '../../state/asset';
 
-const { category, variable, amount } = AssetCostRecorded.schema.properties;
+const { category, variable, amount, reclaimedTax } = AssetCostRecorded.schema.properties;
 
 export const newCostId = defineIdKind('cost');
 
 const isValidAmount: AssetRule<{ readonly amount: Money }> = (asset, { data: { amount } }) =>
   amount.minor <= 0 ? refusal('AMOUNT_NOT_POSITIVE') : moneyRefusal(asset, amount, 'amount');
+
+type TaxedCost = { readonly amount: Money; readonly reclaimedTax?: Money; readonly corrects?: string };
+
+/** A cost with tax can still be corrected after the registration has ended. */
+const isValidTax: AssetRule<TaxedCost, AssociationLookups> = (asset, { data }, known) => {
+  const { amount, reclaimedTax: tax, corrects = '' } = data;
+  if (!tax?.minor) return undefined;
+  if (tax.minor > amount.minor)
+    return inputRefusal('reclaimedTax', 'must not be more than the cost, which includes it');
+  const hadTax = asset.costs.get(corrects)?.reclaimedTax;
+  return moneyRefusal(asset, tax, 'reclaimedTax') ?? (hadTax ? undefined : taxRefusal(asset, 'reclaimedTax', known));
+};
 
 const withoutCost = (asset: Asset, costId: string | undefined): Asset =>
   costId === undefined ? asset : { ...asset, costs: asset.costs.delete(costId) };
@@ -70,13 +83,14 @@ export const RecordAssetCost = assetCommand({
     category,
     variable,
     amount,
+    reclaimedTax,
     ...creditorFields,
     ...correctsField,
     evidence: optional(evidenceSchema, 'The invoice or receipt.'),
   },
   lookups: withCreditor,
   allowed: [...mayKeepBooks, supplierIsKnown],
-  rules: [isValidAmount, correctedCostStands],
+  rules: [isValidAmount, correctedCostStands, isValidTax],
   allowedWhenClosed: true,
   decide: (command, asset, known) => {
     const { id, now, actor: voidedBy, occurredAt } = command;

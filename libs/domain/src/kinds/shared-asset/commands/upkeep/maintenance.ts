@@ -21,7 +21,7 @@ import type { Asset } from '../../state/asset';
 import { displacementRefusal, withDueMaintenance } from '../../rules/upkeep';
 import { assetCommand } from '../asset-command';
 import { spanRefusal } from './downtime';
-import { currentUse, isUpcoming } from '../../state/bookings';
+import { isUpcoming } from '../../state/bookings';
 import { meterReadEvent } from '../use/meter';
 
 export const newMaintenanceId = defineIdKind('maintenance');
@@ -77,12 +77,12 @@ const isInTheFuture: AssetRule<Slot> = (_asset, { data, now }) => {
 };
 
 const overlapsNoUseOrMaintenance: AssetRule<Slot> = (asset, { data }) => {
-  const useInProgress = currentUse(asset)?.bookingId;
+  const isInUse = (id: string) => asset.bookings.get(id)?.status === 'IN_USE';
   const obstacle = blocksWithin(asset.calendar, data).find(
-    ({ id, of: blockKind }) => id === useInProgress || blockKind === 'DOWNTIME' || blockKind === 'MAINTENANCE',
+    ({ id, of: blockKind }) => isInUse(id) || blockKind === 'DOWNTIME' || blockKind === 'MAINTENANCE',
   );
   if (!obstacle) return undefined;
-  return obstacle.id === useInProgress
+  return isInUse(obstacle.id)
     ? refusal('ASSET_IN_HAND', { instead: `Choose a start from ${obstacle.end} on.`, field: 'start' })
     : refusal('MAINTENANCE_OVERLAPS', { end: obstacle.end });
 };

@@ -1,6 +1,6 @@
 // A custodian hands the asset over to the enterprise that booked it.
 import { uniq } from 'es-toolkit';
-import { accept, defineIdKind, optional, type Instant, type PersonId } from '@jointly/kernel';
+import { accept, daysAfter, defineIdKind, optional, type Instant, type PersonId } from '@jointly/kernel';
 import { enterpriseRefusal, type MemberLookups } from '../../../../authority';
 import { requireExisting } from '../../../../framework/existing';
 import { isMandateInForce, type RegisteredEnterprise } from '../../../../party-states/enterprise/state';
@@ -18,7 +18,8 @@ import type { Asset, Booking } from '../../state/asset';
 import { withDueMaintenance } from '../../rules/upkeep';
 import { assetCommand } from '../asset-command';
 import { conditionSchema } from '../../events/enums';
-import { currentUse, firstHandOver } from '../../state/bookings';
+import { firstHandOver } from '../../state/bookings';
+import { holdTooMany, leaveTooFew, listUsesInHand, wasHeldByOthers } from '../../state/pieces';
 
 /** The id of the meter reading that this command takes. */
 export const newReadingId = defineIdKind('reading');
@@ -41,7 +42,8 @@ const isNotErased: AssetRule<unknown, MemberLookups> = (_asset, _command, { ente
 const canBeUsed = onBooking((booking, asset) => {
   if (asset.downtime && !wasMissed(booking))
     return refusal('OUT_OF_SERVICE', { instead: 'End the downtime first if it is back.' });
-  return currentUse(asset) ? refusal('ASSET_IN_HAND', { instead: 'Record its return first.' }) : undefined;
+  const areOut = holdTooMany(asset, booking, listUsesInHand(asset));
+  return areOut ? refusal('ASSET_IN_HAND', { instead: 'Record its return first.' }) : undefined;
 });
 
 /**
@@ -55,18 +57,18 @@ function wasMissed({ status, closedAt, noShowAt }: Booking): boolean {
 }
 
 /**
- * The hand-over can't be earlier than the return of another use. It may be up to one day before the booked start, if
- * the asset is free until that start.
+ * The hand-over can't be earlier than the return of its pieces. It may be up to one day before the booked start, if
+ * they are free until that start.
  */
-const isTimeForHandOver = onBooking((booking, { bookings, calendar }, { occurredAt: at }) => {
+const isTimeForHandOver = onBooking((booking, asset, { occurredAt: at, now }) => {
   const { bookingId, start } = booking;
-  const wasReturnedLater = ({ usage }: Booking) => usage?.returnedAt !== undefined && usage.returnedAt > at;
-  if (!wasMissed(booking) && bookings.some(wasReturnedLater))
+  if (!wasMissed(booking) && wasHeldByOthers(asset, booking, { start: at, end: daysAfter(now, 1) }))
     return refusal('ASSET_IN_HAND', { instead: 'Check the time.', field: 'occurredAt' });
   if (at >= start) return undefined;
   if (at < firstHandOver(booking)) return refusal('TOO_EARLY', { start });
-  const isTakenBeforeStart = blocksWithin(calendar, { start: at, end: start }).some(({ id }) => id !== bookingId);
-  return isTakenBeforeStart ? refusal('TOO_EARLY', { start }) : undefined;
+  const timeBefore = { ...booking, start: at, end: start };
+  const others = blocksWithin(asset.calendar, timeBefore).filter(({ id }) => id !== bookingId);
+  return leaveTooFew(asset, timeBefore, others) ? refusal('TOO_EARLY', { start }) : undefined;
 });
 
 /** The fields of a hand-over and a return. Their time is `occurredAt`. */

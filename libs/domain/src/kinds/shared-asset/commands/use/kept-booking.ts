@@ -9,12 +9,14 @@ import { stateAfter } from '../../rules/freeing';
 import { quotePastUse } from '../../rules/proposed-bills';
 import type { Asset, Booking } from '../../state/asset';
 import { bookingIds, firstHandOver } from '../../state/bookings';
+import { piecesOf } from '../../state/pieces';
 import { correctedUse, useCorrectionEvents } from './use-correction';
 
 export type EnteredUse = {
   readonly enterpriseId: string;
   readonly startsAt: Instant;
   readonly endsAt: Instant;
+  readonly pieces?: number;
   readonly firstReading?: string;
   readonly lastReading?: string;
   readonly corrects?: string;
@@ -22,7 +24,7 @@ export type EnteredUse = {
 
 /**
  * Returns the booking that the entry corrects, if that booking can be kept. It can't be kept if the entry names another
- * enterprise, starts outside the booked time, or has meter readings that the recorded use lacks.
+ * enterprise or number of pieces, starts outside the booked time, or has meter readings that the recorded use lacks.
  */
 export function findKeptBooking({ bookings }: Asset, entry: EnteredUse): Booking | undefined {
   if (entry.corrects === undefined) return undefined;
@@ -32,7 +34,7 @@ export function findKeptBooking({ bookings }: Asset, entry: EnteredUse): Booking
   if (!returnedAt) return undefined;
   // A use from the logbook was never booked, so it has no booking to keep.
   if (booking.isFromLogbook) return undefined;
-  if (booking.enterpriseId !== entry.enterpriseId) return undefined;
+  if (booking.enterpriseId !== entry.enterpriseId || piecesOf(booking) !== piecesOf(entry)) return undefined;
 
   const isAtBookedTime = entry.startsAt >= firstHandOver(booking) && entry.startsAt < latest(booking.end, returnedAt);
   const hasRecordedReadings = outReadingId !== undefined && inReadingId !== undefined;
@@ -74,7 +76,7 @@ export function findConfirmedUse(asset: Asset, entry: EnteredUse): Booking | und
   if (entry.corrects !== undefined) return undefined;
   return asset.bookings.find((booking) => {
     const { enterpriseId, usage, excused } = booking;
-    if (enterpriseId !== entry.enterpriseId || excused) return false;
+    if (enterpriseId !== entry.enterpriseId || excused || piecesOf(booking) !== piecesOf(entry)) return false;
     return Boolean(usage?.isAsBooked && usage.returnedAt) && repeatsRecord(asset, booking, entry);
   });
 }

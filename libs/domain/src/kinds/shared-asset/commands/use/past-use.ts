@@ -22,7 +22,7 @@ import { withSameRecord } from '../../../../framework/replacing';
 import { isPast } from '../../../../joint-action/baseline';
 import { everMandated, isMember, type EnterpriseState } from '../../../../party-states/enterprise/state';
 import type { SharedAssetEvent } from '../../events';
-import { bookingIdFields, readingSchema } from '../../events/schemas';
+import { bookingIdFields, piecesField, readingSchema } from '../../events/schemas';
 import { refusal } from '../../refusals';
 import { isCommissioned, isCustodianOrCoordinator, isInService, isOwnBooking, type AssetRule } from '../../rules/asset';
 import { billEvents } from '../../rules/billing';
@@ -39,6 +39,7 @@ import { withDueMaintenance } from '../../rules/upkeep';
 import type { Asset, Booking, SharedAssetState } from '../../state/asset';
 import { bookingIds } from '../../state/bookings';
 import { isCorrectable } from '../../state/old-bookings';
+import { describePieces, listUsesWithin, piecesOf } from '../../state/pieces';
 import { sumCharged } from '../../state/uninvoiced';
 import { assetCommand } from '../asset-command';
 import { newBookingId } from '../booking/booking';
@@ -50,6 +51,7 @@ const entryFields = {
   enterpriseId: described(enterpriseIdSchema, 'The enterprise that had the asset.'),
   startsAt: described(instantSchema, 'When it took the asset.'),
   endsAt: described(instantSchema, 'When it gave the asset back.'),
+  ...piecesField,
   firstReading: optional(readingSchema, 'The meter before the use. Required if the price is by the meter.'),
   lastReading: optional(readingSchema, 'The meter after the use. Required if the price is by the meter.'),
   corrects: optional(
@@ -133,6 +135,7 @@ function enteredEvent(asset: Asset, command: Entry, known: MemberLookups): Share
     ...(asset.rules.isInvoicedMonthly && { isInvoicedMonthly: true }),
   };
   const optionalFields = {
+    ...describePieces(asset, data),
     ...readingsField(command),
     ...(otherDelegateIds.length > 0 && { otherDelegateIds }),
     ...ifSet({ corrects }),
@@ -163,13 +166,17 @@ const mayHaveUsed: AssetRule<Entry['data'], MemberLookups> = (asset, command, kn
 const fitsTheRecord: AssetRule<Entry['data']> = (asset, command) => {
   const { data, now } = command;
   if (asset.status === 'RETIRED' && data.corrects === undefined) return refusal('ASSET_RETIRED');
-  const time = { start: data.startsAt, end: data.endsAt };
+  const time = { start: data.startsAt, end: data.endsAt, pieces: piecesOf(data) };
   if (isCorrectable(findConfirmedUse(asset, data), now)) return pastReadingsRefusal(asset, time, data);
   const keptBooking = findKeptBooking(asset, data);
   if (keptBooking && repeatsRecord(asset, keptBooking, data)) return refusal('NOTHING_TO_CORRECT', { field: 'endsAt' });
   const assetWithoutWrongUse = stateAfter(asset, clearingEvents(asset, command), now);
+  // Enough pieces may be free for a use that is entered twice, so a member's new entry can't overlap its other uses.
+  const uses = data.corrects ? [] : listUsesWithin(assetWithoutWrongUse, time, now);
+  const repeatsUse = uses.some(({ enterpriseId }) => enterpriseId === data.enterpriseId);
   return (
     pastTimeRefusal(assetWithoutWrongUse, time, now, keptBooking?.end) ??
+    (repeatsUse ? refusal('USE_OVERLAPS') : undefined) ??
     pastReadingsRefusal(assetWithoutWrongUse, time, data)
   );
 };

@@ -13,6 +13,7 @@ import type { Slot } from '../../events/schemas';
 import type { Asset, Booking } from '../../state/asset';
 import { minutesBetween } from '../../rules/tariffs';
 import { eventsIfMaintenanceIsDue } from '../../rules/upkeep';
+import { listUsesInTheWay } from '../../state/pieces';
 import { requireUsage } from '../../state/usage';
 import { assetCommand } from '../asset-command';
 import { handOverAndReturnFields, newReadingId } from './hand-over';
@@ -26,12 +27,10 @@ const wasHandedOver: AssetRule<Return> = isNotBefore(
   ({ bookings }, { bookingId }) => requireUsage(getOrThrow(bookings, bookingId)).handedOverAt,
 );
 
-/** A use that is recorded late must have ended before the next one began. */
-const isBackBeforeTheNext = onBooking((booking, { bookings }, { occurredAt }) => {
-  const handedOverAt = requireUsage(booking).handedOverAt;
-  const nextUse = bookings.find(
-    ({ usage }) => usage !== undefined && usage.handedOverAt > handedOverAt && usage.handedOverAt < occurredAt,
-  );
+/** A use that is recorded late must have ended before the next one needed its pieces. */
+const isBackBeforeTheNext = onBooking((booking, asset, { occurredAt: end }) => {
+  const start = requireUsage(booking).handedOverAt;
+  const nextUse = listUsesInTheWay(asset, booking, { start, end }).find((use) => use.start > start);
   return (
     nextUse &&
     refusal('ASSET_IN_HAND', {

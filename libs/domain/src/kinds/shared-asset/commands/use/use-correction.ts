@@ -10,12 +10,12 @@ import { bookingIdField, type Slot } from '../../events/schemas';
 import { refusal } from '../../refusals';
 import { isOwnBooking, type AssetRule, type OfBooking } from '../../rules/asset';
 import { billEvents } from '../../rules/billing';
-import { findOtherUse } from '../../rules/excuses';
 import { stateAfter } from '../../rules/freeing';
 import { useIsOver } from '../../rules/past-uses';
 import type { Asset, Booking } from '../../state/asset';
 import { bookingIds, firstHandOver } from '../../state/bookings';
 import { blocksWithin, overlap } from '../../state/calendar';
+import { leaveTooFew, wasHeldByOthers } from '../../state/pieces';
 import { requireReturnTime, requireUsage } from '../../state/usage';
 import { memberAssetCommand } from '../asset-command';
 import { minutesOfUse } from './return';
@@ -33,7 +33,7 @@ export const correctedUse = (booking: Booking, { start, end }: Slot): Slot => ({
 });
 
 /**
- * The corrected times must differ from the recorded ones, and nobody else may have had the asset between them. A
+ * The corrected times must differ from the recorded ones, and nobody else may have had the pieces between them. A
  * downtime is no obstacle, since the asset may have broken down during the use.
  */
 const timesArePossible: AssetRule<Slot & OfBooking> = (asset, { data }) => {
@@ -46,10 +46,11 @@ const timesArePossible: AssetRule<Slot & OfBooking> = (asset, { data }) => {
   // The time that the booking would occupy in the calendar after the correction.
   const bookedTime = booking.isFromLogbook ? use : booking;
   const occupiedTime = { start: earliest(use.start, bookedTime.start), end: earliest(use.end, bookedTime.end) };
-  const isTaken = blocksWithin(asset.calendar, occupiedTime).some(
+  const others = blocksWithin(asset.calendar, occupiedTime).filter(
     ({ id, of: blockKind }) => id !== booking.bookingId && blockKind !== 'DOWNTIME',
   );
-  const wasOccupied = isTaken || findOtherUse(asset, booking, use) !== undefined;
+  const wasOccupied =
+    leaveTooFew(asset, { ...booking, ...occupiedTime }, others) || wasHeldByOthers(asset, booking, use);
   return wasOccupied ? refusal('ASSET_IN_HAND', { instead: 'Check the times.', field: 'end' }) : undefined;
 };
 
@@ -79,7 +80,7 @@ export function useCorrectionEvents(asset: Asset, data: Correction, now: Instant
 /** Nobody pays for waiting for the previous user. So a use is billed again if the correction shows that it waited. */
 function waitingTimeEvents(asset: Asset, assetAfter: Asset, correctedTime: Slot, now: Instant): SharedAssetEvent[] {
   const hadToWait = (state: Asset, use: Booking) =>
-    findOtherUse(state, use, { start: use.start, end: requireUsage(use).handedOverAt }) !== undefined;
+    wasHeldByOthers(state, use, { start: use.start, end: requireUsage(use).handedOverAt });
   const lateUses = [...assetAfter.bookings.values()].filter(
     (use) => use.bill && use.start < requireUsage(use).handedOverAt && overlap(use, correctedTime),
   );

@@ -9,14 +9,18 @@ import { buildPriceItemId } from '../../events/asset';
 import { dayOf, emptyCalendar } from '../calendar';
 import type { RecordedSharedAssetEvent } from '../../events';
 import type { Asset, MeterReading, SharedAssetState, Tariff } from '../asset';
+import { piecesOf } from '../pieces';
 import { repriceBookings } from '../tariffs';
 import { monthOf, sumByMonth } from '../write-downs';
 
 export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>> = {
   // `creates` marks the only event that needs no existing asset.
   AssetRegistered: { creates: createAsset },
-  AccessRulesChanged: (asset, { data: { rules, rulesVersion }, revision }) => ({
+  AccessRulesChanged: (asset, { data: { rules, rulesVersion }, revision, recordedAt: until }) => ({
     ...asset,
+    ...(piecesOf(rules) < piecesOf(asset.rules) && {
+      formerPieces: [...(asset.formerPieces ?? []), { pieces: piecesOf(asset.rules), until }],
+    }),
     rules,
     rulesVersion,
     rulesRevision: revision,

@@ -73,11 +73,13 @@ type Requested = RecordedSharedAssetEvent<'BookingRequested'>['data'];
  * Returns the limit on the fees of a booking that replaces a released one, as when a booking is shortened. The fee that
  * the release has cost is deducted, so that both bookings together cost no more than releasing the whole time.
  */
-function remainingFees({ bookings }: Asset, { insteadOf = '' }: Requested) {
+function remainingFees({ bookings }: Asset, { insteadOf = '', pieces = 1 }: Requested) {
   // No booking has the id '', so nothing is found if this one replaces none.
-  const { status, feesAtMost, fee } = bookings.get(insteadOf) ?? {};
+  const { status, feesAtMost, fee, pieces: formerPieces = 1 } = bookings.get(insteadOf) ?? {};
   if (status !== 'RELEASED' || !feesAtMost) return {};
-  return { feesAtMost: { ...feesAtMost, LATE_RELEASE: feesAtMost.LATE_RELEASE - (fee?.amount.minor ?? 0) } };
+  const remainingFee = feesAtMost.LATE_RELEASE * formerPieces - (fee?.amount.minor ?? 0);
+  const forEachPiece = Math.floor(remainingFee / Math.min(pieces, formerPieces));
+  return { feesAtMost: { ...feesAtMost, LATE_RELEASE: Math.min(feesAtMost.LATE_RELEASE, forEachPiece) } };
 }
 
 type OfBooking = Pick<RecordedEvent, 'recordedAt' | 'eventId'> & { readonly data: { readonly bookingId: string } };

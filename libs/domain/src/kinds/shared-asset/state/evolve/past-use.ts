@@ -1,5 +1,5 @@
 // How entered, disputed and withdrawn uses change the state of an asset.
-import { omit } from 'es-toolkit';
+import { omit, sumBy } from 'es-toolkit';
 import { ifSet, money, type EventOf } from '@jointly/kernel';
 import { addDelegate } from '../../../../authority/delegates';
 import type { FoldTable } from '../../../../framework/fold-table';
@@ -8,7 +8,7 @@ import type { RecordedSharedAssetEvent } from '../../events';
 import type * as pastUseEvents from '../../events/past-use';
 import type { Asset, Booking, SharedAssetState } from '../asset';
 import { amendedBooking, minutesOf, withBooking } from '../bookings';
-import { sumUninvoiced } from '../uninvoiced';
+import { calculateTaxDifference, sumUninvoiced } from '../uninvoiced';
 import { requireUsage } from '../usage';
 import { withoutFalseAlarm } from '../wear';
 
@@ -77,6 +77,7 @@ function withReadings({ readings }: Asset, { bookingId, start, end, readings: en
  */
 function withoutCancelledLines(asset: Asset, bookingId: string): Asset {
   const { uninvoiced = [] } = asset;
-  if (uninvoiced.length === 0 || sumUninvoiced(asset, bookingId) !== 0) return asset;
+  const tax = sumBy(uninvoiced, (use) => (use.bookingId === bookingId ? calculateTaxDifference(use) : 0));
+  if (uninvoiced.length === 0 || sumUninvoiced(asset, bookingId) !== 0 || tax !== 0) return asset;
   return { ...asset, uninvoiced: uninvoiced.filter((use) => use.bookingId !== bookingId) };
 }

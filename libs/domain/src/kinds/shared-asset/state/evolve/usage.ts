@@ -4,9 +4,10 @@
 // the shared asset, and `tradedAt` is the day on which a bill counts in the books.
 import { omit } from 'es-toolkit';
 import { Map, Set } from 'immutable';
-import { ifSet, money, type EventOf, type Instant } from '@jointly/kernel';
+import { ifSet, money, partId, type EventOf, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
+import { noteTaxedItem } from '../../../../invoices/decision-lines';
 import { amendedBooking, withBooking } from '../bookings';
 import type { Asset, SharedAssetState } from '../asset';
 import { billedTime, requireUsage } from '../usage';
@@ -14,7 +15,7 @@ import { withoutFalseAlarm } from '../wear';
 import { withCorrectedReading } from '../readings';
 import type { RecordedSharedAssetEvent } from '../../events';
 import type * as usageEvents from '../../events/usage';
-import { addUninvoiced, withNextInvoiceIssued, withRedatedQueue } from '../uninvoiced';
+import { addUninvoiced, changesAmounts, withNextInvoiceIssued, withRedatedQueue } from '../uninvoiced';
 
 export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>> = {
   AssetHandedOver: (asset, { data }) => {
@@ -46,7 +47,7 @@ export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>
   MeterReadingCorrected: (asset, { data }) =>
     withoutFalseAlarm(withCorrectedReading(asset, data.readingId, data.reading)),
   UsageBilled: (asset, { data, eventId, recordedAt }) => {
-    const { chargeId, amount, owner, quantity, replaces, tradedAt } = data;
+    const { chargeId, amount, owner, quantity, replaces, tradedAt, tax, taxRate } = data;
     const ownersAmount = owner?.amount ?? money(0, amount.currency);
     const use = getOrThrow(asset.bookings, data.bookingId);
     const earlierChargeIds = use.bill?.tradedAt && [...(use.bill.earlierChargeIds ?? []), use.bill.chargeId];
@@ -56,14 +57,13 @@ export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>
       ownersAmount,
       quantity,
       billedBy: eventId,
-      ...ifSet({ tradedAt, earlierChargeIds }),
+      ...ifSet({ tradedAt, earlierChargeIds, tax, taxRate }),
     };
     // A corrected bill replaces an earlier one, which has already closed the booking.
     const closedAtField = replaces ? {} : { closedAt: recordedAt };
     const time = billedTime(use);
     // `uninvoiced` is the queue of the bills that wait for an invoice. A bill that changes no amount needs none.
-    const earlierAmount = replaces?.amount.minor ?? 0;
-    const waitsForInvoice = data.invoiceAt !== undefined && amount.minor !== earlierAmount;
+    const waitsForInvoice = data.invoiceAt !== undefined && changesAmounts(data);
     const assetAfter = withComparedRates(withRedatedQueue(asset, data), data.baselines);
     const uninvoicedField = waitsForInvoice ? { uninvoiced: addUninvoiced(assetAfter, { ...data, ...time }) } : {};
     return amendedBooking({ ...assetAfter, ...uninvoicedField }, data, { status: 'BILLED', bill, ...closedAtField });
@@ -72,7 +72,10 @@ export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>
     const { bill } = getOrThrow(asset.bookings, data.bookingId);
     return bill ? amendedBooking(asset, data, { bill: { ...bill, billedBy } }) : asset;
   },
-  UsesInvoiced: (asset, { data }) => withNextInvoiceIssued(asset, data.memberInvoice.billingId),
+  UsesInvoiced: (asset, { data }) => ({
+    ...withNextInvoiceIssued(asset, data.memberInvoice.billingId),
+    ...noteTaxedItem(asset, data.memberInvoice, (billingId) => partId('charge', billingId, data.enterpriseId)),
+  }),
   BookingFeeCharged: (asset, { data }) => {
     const { chargeId, amount } = data;
     return amendedBooking(asset, data, { fee: { chargeId, amount } });
