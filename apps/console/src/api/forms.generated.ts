@@ -134,6 +134,7 @@ const AccessRulesInput: Fields = [
   { name: 'nonMembers', type: 'Boolean', isRequired: true },
   { name: 'openingHours', type: 'OpeningInput', isRequired: true, isList: true, fields: OpeningInput },
   { name: 'pauseMinutes', type: 'Int' },
+  { name: 'pieces', type: 'Int' },
   { name: 'quota', type: 'QuotaInput', fields: QuotaInput },
   { name: 'returnGraceHours', type: 'Int', isRequired: true },
   { name: 'reviewDays', type: 'Int', isRequired: true },
@@ -197,6 +198,7 @@ const SetUpTariffInput: Fields = [
   { name: 'minimumCharge', type: 'MoneyInput', fields: MoneyInput },
   { name: 'noShowFee', type: 'MoneyInput', fields: MoneyInput },
   { name: 'nonMember', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
+  { name: 'taxRate', type: 'Decimal', isShare: true },
 ];
 const HandOutEntryInput: Fields = [
   { name: 'article', type: 'String', isRequired: true },
@@ -570,6 +572,7 @@ const PastUseInput: Fields = [
   { name: 'enterpriseId', type: 'ID', isRequired: true },
   { name: 'firstReading', type: 'Decimal' },
   { name: 'lastReading', type: 'Decimal' },
+  { name: 'pieces', type: 'Int' },
   { name: 'startsAt', type: 'DateTime', isRequired: true },
 ];
 const PhoneOrderRowInput: Fields = [
@@ -942,6 +945,7 @@ export const forms = {
     { name: 'bookingId', type: 'ID', isRequired: true },
     { name: 'end', type: 'DateTime', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'pieces', type: 'Int' },
     { name: 'purpose', type: 'String' },
     { name: 'start', type: 'DateTime', isRequired: true },
   ] as Fields,
@@ -1894,6 +1898,7 @@ export const forms = {
     { name: 'dueAt', type: 'DateTime' },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'occurredAt', type: 'DateTime' },
+    { name: 'reclaimedTax', type: 'MoneyInput', fields: MoneyInput },
     { name: 'supplierId', type: 'ID' },
     { name: 'variable', type: 'Boolean', isRequired: true },
   ] as Fields,
@@ -2064,6 +2069,7 @@ export const forms = {
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'firstReading', type: 'Decimal' },
     { name: 'lastReading', type: 'Decimal' },
+    { name: 'pieces', type: 'Int' },
     { name: 'startsAt', type: 'DateTime', isRequired: true },
   ] as Fields,
   recordPastUses: [
@@ -2394,6 +2400,7 @@ export const forms = {
     { name: 'hold', type: 'Boolean' },
     { name: 'insteadOf', type: 'ID' },
     { name: 'orWait', type: 'Boolean' },
+    { name: 'pieces', type: 'Int' },
     { name: 'purpose', type: 'String' },
     { name: 'start', type: 'DateTime', isRequired: true },
   ] as Fields,
@@ -2406,6 +2413,7 @@ export const forms = {
     { name: 'interval', type: 'Int' },
     { name: 'lastAt', type: 'DateTime' },
     { name: 'onConflict', type: 'OnConflict', isRequired: true, codes: OnConflict },
+    { name: 'pieces', type: 'Int' },
     { name: 'purpose', type: 'String' },
     { name: 'start', type: 'DateTime', isRequired: true },
   ] as Fields,
@@ -2566,6 +2574,7 @@ export const forms = {
     { name: 'noShowFee', type: 'MoneyInput', fields: MoneyInput },
     { name: 'nonMember', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
     { name: 'startsAt', type: 'DateTime' },
+    { name: 'taxRate', type: 'Decimal', isShare: true },
   ] as Fields,
   setUpQualityMark: [
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },

@@ -110,7 +110,7 @@ export async function showRecordChanges(
 const harmlessFields = new Set(
   `command kind title clusterId happenedAt supplierId partyName partyMemberId machineId reference unit priceAlone
   unitPriceAlone comparedAt hasAgentHelped settlement purchaseFee salesTax isTurnover isEstimate reason payTo
-  isRepaid isDebtOnly defaultBorneBy interestedOfficers`.split(/\s+/),
+  isRepaid isDebtOnly isOwnMachine defaultBorneBy interestedOfficers`.split(/\s+/),
 );
 
 const isName = ({ type }: TypedValue): boolean => type === 'REFERENCE';

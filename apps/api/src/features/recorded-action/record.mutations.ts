@@ -3,7 +3,7 @@ import { clusterIdSchema, RecordJointAction, withWholeDays, type RecordInput } f
 import type { Outcome } from '@jointly/event-store';
 import type { ReadModels } from '@jointly/installation';
 import { ifSet, optional } from '@jointly/kernel';
-import { directory, recordedActions, recordedActionShape } from '@jointly/read-models';
+import { directory, recordedActions, sharedAssets, recordedActionShape } from '@jointly/read-models';
 import { unknownId, type MutationContext } from '../../core/commands/handler';
 import { idOfStream, mutation } from '../../core/commands/mutation';
 import { changedEntity } from '../../core/commands/payload';
@@ -36,19 +36,27 @@ export async function linkInterest<Sent extends SentRecord>(record: Sent, models
   return record;
 }
 
-/** Adds the cluster and the member that bears the party's name, and moves each time to the start of its day. */
+/** Whether the members paid the group for its own machine. The income of a member's machine goes to that member. */
+async function isForOwnMachine({ machineId, supplierId, partyName, partyMemberId }: SentRecord, models: ReadModels) {
+  if (!machineId || (supplierId ?? partyName ?? partyMemberId)) return false;
+  const machine = await models.sharedAssets.asset(machineId);
+  return machine !== undefined && machine.owner.kind !== 'ENTERPRISE';
+}
+
+/** Adds the cluster, whose machine it is and the member that bears the party's name, and moves each time to the start of its day. */
 export async function completeRecord(record: SentRecord, models: ReadModels): Promise<RecordInput> {
   const namesakes = (await loadPartyNames(models)).listNamedLike(record, 'members');
   const partyMemberId = namesakes.find((id) => id === record.partyMemberId) ?? namesakes[0];
   const clusterId = record.clusterId ?? (await findClusterId(record, models));
+  const isOwnMachine = (await isForOwnMachine(record, models)) || undefined;
   return withWholeDays(
-    { ...(await linkInterest(record, models)), clusterId, ...ifSet({ partyMemberId }) } as RecordInput,
+    { ...(await linkInterest(record, models)), clusterId, ...ifSet({ partyMemberId, isOwnMachine }) } as RecordInput,
     await loadTimeZone(models),
   );
 }
 
 const completedRecord = defineQuery({
-  waitsFor: [directory, recordedActions],
+  waitsFor: [directory, recordedActions, sharedAssets],
   latest: true,
   answer: async (_viewer, record: SentRecord, models) =>
     // A member's unchanged texts are left out of the correction of its split, since they could not be erased there.
@@ -62,8 +70,8 @@ const sendRecord = async (work: MutationContext, record: SentRecord): Promise<Ou
 export const recordMutation = mutation(RecordJointAction, {
   returns,
   creates: ['recordId', idOfStream],
-  // Clients may also set the fields that the server finds.
-  omit: [],
+  // Clients may also set the other fields that the server finds.
+  omit: ['isOwnMachine'],
   add: {
     clusterId: optional(
       clusterIdSchema,

@@ -1,10 +1,11 @@
 // The arguments of the API’s queries on shared assets.
-import { ID } from '@nestjs/graphql';
-import { Matches } from 'class-validator';
+import { ID, Int } from '@nestjs/graphql';
+import { Matches, Max, Min } from 'class-validator';
 import {
   assetKindSchema,
   assetPhases,
   bookingStatuses,
+  mostPieces,
   type AssetKind,
   type AssetPhase,
   type BookingStatus,
@@ -36,7 +37,14 @@ export class BookingsArgs extends PageArgs {
   statuses?: BookingStatus[] | null;
 }
 
-export class FreeSlotsArgs extends SpanArgs {
+export class PiecesArgs extends SpanArgs {
+  @OptionalArg(Int, 'How many pieces are wanted. Absent for one.')
+  @Min(1)
+  @Max(mostPieces)
+  pieces?: number | null;
+}
+
+export class FreeSlotsArgs extends PiecesArgs {
   @IntArg('The length of each in minutes.', 1, 525_600)
   minutes!: number;
 

@@ -47,7 +47,7 @@ import {
   WithdrawUse,
   type SharedAssetState,
   slotSchema,
-  type Slot,
+  type Demand,
   ReportBreakdown,
   MoveMaintenance,
   MoveRun,
@@ -84,10 +84,9 @@ const displacedField: PayloadField = {
 const freeSlotsField: PayloadField = {
   field: 'nextFreeSlots',
   type: slotSchema,
-  listDescription: 'If the slot is taken: the next three free slots of the same length. Empty otherwise.',
+  listDescription: 'If the slot is taken: the next three free slots for as long and as many pieces. Empty otherwise.',
   read: ({ refusal, state, data }) => {
-    const { start, end } = data as Slot;
-    return refusal?.code.startsWith('SLOT_') ? nextFreeSlots(state as SharedAssetState, start, end) : [];
+    return refusal?.code.startsWith('SLOT_') ? nextFreeSlots(state as SharedAssetState, data as Demand) : [];
   },
 };
 

@@ -1,7 +1,7 @@
 // The calendar of a shared asset: when it is taken, and when it can be booked. `knownAsset` loads the asset and throws
 // NOT_FOUND if there is none, so some fields call it only for that check.
 import type { Period } from '@jointly/indicators';
-import { openings, overlap, slotSchema, type Slot } from '@jointly/domain';
+import { hasPieces, openings, overlap, slotSchema, type Slot } from '@jointly/domain';
 import {
   assetShape,
   calendarDayShape,
@@ -18,7 +18,7 @@ import { earliest, latest, orThrow } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import { badInput } from '../../core/http/fault';
 import type { Viewer } from '../../core/rights/viewer';
-import { DateArgs, FreeSlotsArgs } from './asset.args';
+import { DateArgs, FreeSlotsArgs, PiecesArgs } from './asset.args';
 import { knownAsset, assetVisibility } from './asset.fields';
 import { firstYear, lastYear, localDay, localWeek, type LocalDay } from './local-days';
 import { requirePeriod } from '../../core/lists/period';
@@ -80,8 +80,14 @@ export const assetFreeSlots = defineField(assetShape, 'freeSlots', {
   args: FreeSlotsArgs,
   cost: 300,
   waitsFor,
-  async answer(viewer, { id, minutes, first, ...span }, models): Promise<Slot[]> {
-    const search = { ...requirePeriod(span, maxDays), minutes, count: first, now: models.clock.now() };
+  async answer(viewer, { id, minutes, first, pieces, ...span }, models): Promise<Slot[]> {
+    const search = {
+      ...requirePeriod(span, maxDays),
+      minutes,
+      pieces: pieces ?? 1,
+      count: first,
+      now: models.clock.now(),
+    };
     await knownAsset(viewer, id, models);
     return models.sharedAssets.freeSlots(id, search);
   },
@@ -89,13 +95,13 @@ export const assetFreeSlots = defineField(assetShape, 'freeSlots', {
 
 /** All free periods, the earliest first. @throws Fault BAD_USER_INPUT for the period */
 export const assetFreeSpans = defineField(assetShape, 'freeSpans', {
-  description: 'When it is open and nothing takes its time, within a span of 100 days at most, earliest first.',
+  description: 'When it is open and enough pieces are free, within a span of 100 days at most, earliest first.',
   type: [slotSchema],
-  args: SpanArgs,
+  args: PiecesArgs,
   cost: 300,
   waitsFor,
-  async answer(viewer, { id, ...span }, models): Promise<Slot[]> {
-    const search = { ...requirePeriod(span, maxDays), now: models.clock.now() };
+  async answer(viewer, { id, pieces, ...span }, models): Promise<Slot[]> {
+    const search = { ...requirePeriod(span, maxDays), pieces: pieces ?? 1, now: models.clock.now() };
     await knownAsset(viewer, id, models);
     return models.sharedAssets.freeSpans(id, search);
   },
@@ -123,15 +129,20 @@ async function toCalendarDays(
   models: ReadModels,
 ): Promise<CalendarDay[]> {
   const period = { from: orThrow(days[0], 'the first day').start, until: orThrow(days.at(-1), 'the last day').end };
+  const search = { ...period, now: models.clock.now() };
   const [entries, free] = await Promise.all([
     listEntries(viewer, asset, period, models),
-    models.sharedAssets.freeSpans(asset.id, { ...period, now: models.clock.now() }),
+    models.sharedAssets.freeSpans(asset.id, search),
   ]);
+  const freePieces = hasPieces(asset)
+    ? await models.sharedAssets.freePieces(asset.id, search)
+    : free.map((slot) => ({ ...slot, pieces: 1 }));
   return days.map(({ date, ...span }) => {
     const isOnDay = (slot: Slot): boolean => overlap(slot, span);
-    const clipToDay = ({ start, end }: Slot): Slot => ({
-      start: latest(start, span.start),
-      end: earliest(end, span.end),
+    const clipToDay = <Time extends Slot>(time: Time): Time => ({
+      ...time,
+      start: latest(time.start, span.start),
+      end: earliest(time.end, span.end),
     });
     const openingTimes = [...openings(asset, span)];
     return {
@@ -139,6 +150,7 @@ async function toCalendarDays(
       span,
       open: openingTimes,
       free: free.filter(isOnDay).map(clipToDay),
+      freePieces: freePieces.filter(isOnDay).map(clipToDay),
       entries: entries.filter(isOnDay),
     };
   });

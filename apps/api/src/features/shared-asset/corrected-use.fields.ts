@@ -1,9 +1,9 @@
 // A recorded use of an asset can be corrected afterwards, which may change its bill. These fields show the effect
 // beforehand: `correctionQuote` to the person who enters the correction, and `correctedUse` to the one who approves it.
-import { ID } from '@nestjs/graphql';
+import { ID, Int } from '@nestjs/graphql';
 import type { Static } from '@sinclair/typebox';
-import { Matches } from 'class-validator';
-import { CorrectUse, quoteCorrectedTimes, quoteEntry, findUseToCorrect } from '@jointly/domain';
+import { Matches, Max, Min } from 'class-validator';
+import { CorrectUse, mostPieces, quoteCorrectedTimes, quoteEntry, findUseToCorrect } from '@jointly/domain';
 import { daysAfter, described, ifSet, instantSchema, moneySchema, nullable, type Instant } from '@jointly/kernel';
 import { bookingShape, defineDocument, directory, proposalShape, sharedAssets } from '@jointly/read-models';
 import type { ProposalDocument } from '@jointly/read-models';
@@ -62,6 +62,11 @@ class CorrectionArgs {
   @OptionalArg(ID, 'The user of a new entry, as in `recordPastUse`. Absent for new times, as in `correctUse`.')
   enterpriseId?: string | null;
 
+  @OptionalArg(Int, 'For a new entry: how many pieces it takes. Absent for as many as before.')
+  @Min(1)
+  @Max(mostPieces)
+  pieces?: number | null;
+
   @OptionalArg(String, 'For a new entry: the meter before the use.')
   @isReading
   firstReading?: string | null;
@@ -82,7 +87,7 @@ export const correctionQuote = defineField(bookingShape, 'correctionQuote', {
   args: CorrectionArgs,
   cost: 100,
   waitsFor: [sharedAssets, directory],
-  async answer(viewer, { id, start, end, enterpriseId, firstReading, lastReading }, models) {
+  async answer(viewer, { id, start, end, enterpriseId, pieces, firstReading, lastReading }, models) {
     const [booking] = await bookingsShownTo(viewer, [id], models);
     if (!booking || end <= start || end > daysAfter(start, mostDaysToQuote)) return null;
     const { all: seesEveryUse } = await assetVisibility(viewer, booking.assetId, models);
@@ -95,8 +100,8 @@ export const correctionQuote = defineField(bookingShape, 'correctionQuote', {
     const correctsOnlyTimes = !enterpriseId;
     if (correctsOnlyTimes) return quoteCorrectedTimes(asset, use, { start, end }, models.clock.now()) ?? null;
     const [usingEnterprise] = await models.directory.enterprisesById([enterpriseId]);
-    const readings = ifSet({ firstReading, lastReading });
-    const entry = { corrects: id, enterpriseId, startsAt: start, endsAt: end, ...readings };
+    const figures = ifSet({ firstReading, lastReading, pieces: pieces ?? use.pieces });
+    const entry = { corrects: id, enterpriseId, startsAt: start, endsAt: end, ...figures };
     const isMember = usingEnterprise?.membership === 'MEMBER';
     return quoteEntry(asset, entry, models.clock.now(), isMember) ?? null;
   },

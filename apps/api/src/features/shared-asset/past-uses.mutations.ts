@@ -4,6 +4,7 @@ import {
   assetRefusal,
   findConfirmedUse,
   newBookingId,
+  leaveTooFew,
   nonEmptyListSchema,
   objectSchema,
   overlap,
@@ -11,7 +12,7 @@ import {
 } from '@jointly/domain';
 import type { Asset, EnteredUse } from '@jointly/domain';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
-import { described, named, type Instant, type JsonObject } from '@jointly/kernel';
+import { described, named, type JsonObject } from '@jointly/kernel';
 import { assetShape } from '@jointly/read-models';
 import { allOrNothing, CommandRefused, type CreatedId, type MutationHandler } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
@@ -36,9 +37,16 @@ function inRow(error: unknown, index: number): unknown {
   return new MalformedCommand([{ ...refusal, field: `uses.${index}.${field}` }]);
 }
 
-type Row = JsonObject & { readonly startsAt: Instant; readonly endsAt: Instant };
+type Row = JsonObject & EnteredUse;
 
-const toSlot = ({ startsAt: start, endsAt: end }: Row) => ({ start, end });
+const toDemand = ({ startsAt: start, endsAt: end, pieces = 1 }: Row) => ({ start, end, pieces });
+
+/** A row that waits for approval is not in the calendar yet, so the command does not see it. */
+function clashesWithEarlier(asset: Asset, use: Row, earlierRows: readonly Row[]): boolean {
+  const overlapping = earlierRows.filter((earlier) => overlap(toDemand(earlier), toDemand(use)));
+  const repeatsMember = overlapping.some(({ enterpriseId }) => enterpriseId === use.enterpriseId);
+  return repeatsMember || leaveTooFew(asset, toDemand(use), overlapping.map(toDemand));
+}
 
 const sendUses: MutationHandler = async (work, { uses, ...asset }) => {
   const rows = uses as readonly Row[];
@@ -48,8 +56,7 @@ const sendUses: MutationHandler = async (work, { uses, ...asset }) => {
     outcome = await sent.catch((error: unknown) => {
       throw inRow(error, index);
     });
-    // A row that waits for approval is not in the calendar yet, so the command does not see it.
-    if (rows.slice(0, index).some((earlier) => overlap(toSlot(earlier), toSlot(use))))
+    if (clashesWithEarlier(outcome.state as Asset, use, rows.slice(0, index)))
       throw new MalformedCommand([assetRefusal('USE_OVERLAPS', { field: `uses.${index}.startsAt` })]);
   }
   return outcome;

@@ -1,11 +1,17 @@
 // These fields calculate in advance what releasing a booking would cost, and how a corrected tariff would change
 // members' bills. Both use the asset's present state, and record nothing.
-import { ID } from '@nestjs/graphql';
+import { ID, Int } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
-import { Matches } from 'class-validator';
-import { enterpriseIdSchema, listBillDifferences, quoteRelease, tariffBasisSchema } from '@jointly/domain';
+import { Matches, Min } from 'class-validator';
+import {
+  enterpriseIdSchema,
+  findKeptPart,
+  listBillDifferences,
+  quoteRelease,
+  tariffBasisSchema,
+} from '@jointly/domain';
 import type { TariffTerms } from '@jointly/domain';
-import { Decimal, described, latest, earliest, moneySchema, nullable, roundMoney, type Instant } from '@jointly/kernel';
+import { Decimal, described, ifSet, moneySchema, nullable, roundMoney, type Instant } from '@jointly/kernel';
 import { assetShape, bookingShape, defineDocument, directory, sharedAssets } from '@jointly/read-models';
 import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
@@ -22,6 +28,10 @@ class KeptArgs {
 
   @OptionalArg(DateTime, 'For a shortening: the end of the part that is kept.')
   end?: Instant | null;
+
+  @OptionalArg(Int, 'For a shortening: how many pieces are kept. Absent for all.')
+  @Min(1)
+  pieces?: number | null;
 }
 
 const releaseQuoteShape = defineDocument('ReleaseQuote', 'What giving back a booked time would mean now.', {
@@ -35,7 +45,7 @@ export const releaseQuote = defineField(bookingShape, 'releaseQuote', {
   args: KeptArgs,
   cost: 5,
   waitsFor,
-  async answer(viewer, { id, start, end }, models) {
+  async answer(viewer, { id, start, end, pieces }, models) {
     const now = models.clock.now();
     const [visibleBooking] = await bookingsShownTo(viewer, [id], models);
     const freeRelease = { isLate: false, fee: null };
@@ -45,12 +55,9 @@ export const releaseQuote = defineField(bookingShape, 'releaseQuote', {
     if (asset.status === 'ABSENT') return freeRelease;
     const booking = asset.bookings.get(id);
     if (!booking) return freeRelease;
-    const keptSlot = {
-      start: latest(start ?? booking.start, booking.start),
-      end: earliest(end ?? booking.end, booking.end),
-    };
-    const isShortening = Boolean(start ?? end) && keptSlot.start < keptSlot.end;
-    return quoteRelease(asset, booking, now, isShortening ? keptSlot : undefined);
+    const wanted = { start: start ?? booking.start, end: end ?? booking.end, ...ifSet({ pieces }) };
+    const isShortening = Boolean(start ?? end ?? pieces) && wanted.start < wanted.end;
+    return quoteRelease(asset, booking, now, isShortening ? findKeptPart(booking, wanted) : undefined);
   },
 });
 
@@ -74,6 +81,10 @@ class TariffArgs {
   @Arg(String, 'The right minimum charge in major units. "0" for none.')
   @isPrice
   minimumCharge!: string;
+
+  @OptionalArg(String, 'The right rate of tax, such as "0.2". Absent for that of the wrong tariff.')
+  @Matches(/^(0(\.\d{1,6})?|1)$/, { message: 'must be a share from 0 to 1, such as "0.2"' })
+  taxRate?: string | null;
 }
 
 const tariffDifferenceShape = defineDocument(
@@ -101,7 +112,8 @@ export const tariffDifferences = defineField(assetShape, 'tariffDifferences', {
     const member = { amount: prices.member, currency };
     const nonMember = { amount: prices.nonMember, currency };
     const minimumCharge = roundMoney(new Decimal(prices.minimumCharge), currency);
-    const terms = { basis, member, nonMember, minimumCharge } as TariffTerms;
+    const taxRate = prices.taxRate ?? asset.tariffs.find((tariff) => tariff.tariffId === tariffId)?.taxRate;
+    const terms = { basis, member, nonMember, minimumCharge, taxRate } as TariffTerms;
     return listBillDifferences(asset, tariffId, terms, models.clock.now());
   },
 });

@@ -5,7 +5,7 @@ import type { PageContent } from '../../frame';
 import { isViewer, type MemberVisit } from '../../visit';
 import { Cluster, loadClusters } from '../../parts/pickers/clusters';
 import { KindFields, OwnerFields } from './details';
-import { buildHiddenRuleValues, RulesFields, usualRules } from './rules';
+import { buildHiddenRuleValues, PieceCountInput, RulesFields, usualRules } from './rules';
 import { loadSuppliersForOfficer } from './set-up';
 import { SetUpFields } from './set-up-fields';
 import { bookValue } from '../../parts/joint-actions/book';
@@ -64,7 +64,9 @@ export async function addMachine(visit: MemberVisit): Promise<PageContent> {
         name={<Input name="title" label={t('common.name')} />}
         currency={who.association?.currency ?? ''}
         suppliers={suppliers?.nodes}
+        isOfConsortium={Boolean(book)}
       >
+        <PieceCountInput />
         <details open={Boolean(visit.refused)}>
           <summary>{t('equipment.setUp.meter')}</summary>
           <Stack>

@@ -6,30 +6,7 @@ import { savingFields } from '../../parts/results/calculation';
 import { rejectedPaperFields } from '../../parts/approvals/rejected-papers';
 import { dueFields } from '../../parts/tasks/due';
 import { earlierPaperFields } from '../../parts/corrections/earlier-paper';
-
-const weekFields = graphql(`
-  fragment WeekFields on CalendarWeek {
-    days {
-      span {
-        start
-        end
-      }
-      open {
-        start
-        end
-      }
-      free {
-        start
-        end
-      }
-      entries {
-        of
-        start
-        end
-      }
-    }
-  }
-`);
+import { weekFields } from './week.query';
 
 /** What is shown of a booking at an exchange, which is the hand-over of the asset or its return. */
 const exchangeFields = graphql(`
@@ -38,6 +15,7 @@ const exchangeFields = graphql(`
       id
       start
       end
+      pieces
       asset {
         id
       }
@@ -54,6 +32,7 @@ const pastFields = graphql(`
     id
     start
     end
+    pieces
     enterprise {
       id
       name
@@ -190,6 +169,7 @@ export const assetDocument = graphql(
           id
           basis
           startsAt
+          taxRate
           member {
             amount
             currency
@@ -214,6 +194,7 @@ export const assetDocument = graphql(
         rulesVersion
         rules {
           approval
+          pieces
           nonMembers
           openingHours {
             weekday

@@ -18,6 +18,7 @@ export const bookingsDocument = graphql(`
           id
           start
           end
+          pieces
           status
           purpose
           cutOffAt

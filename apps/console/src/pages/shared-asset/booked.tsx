@@ -70,6 +70,10 @@ export function Booked({ asset, bookings, toDo }: ExchangesProps & BookingListPr
             joinWithDots(format.span(booking), isOfFirm(booking) && describeRelease(visit, { asset, booking })),
         },
         member: showsOtherMembers && nameColumn(visit),
+        pieces: rows.some((row) => row.pieces) && {
+          label: t('change.field.pieces'),
+          value: ({ pieces }) => pieces ?? 1,
+        },
         status: {
           label: t('funding.status'),
           value: (booking) =>

@@ -10,6 +10,7 @@ import { useAssetVisit } from './asset-visit';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import { ExchangeInputs } from './exchanges';
 import { MoveBooking } from './move-booking';
+import { ChangePieces } from './pieces';
 import { Extend } from './extend';
 import { isOverdue } from './downtime';
 import { decidesOn } from './missed';
@@ -75,6 +76,7 @@ export function MemberEntries(props: BookingProps) {
     );
   return (
     <>
+      <ChangePieces {...props} />
       <MoveBooking {...props} />
       {!isOnWaitingList && <Shorten {...props} />}
       {status === 'CONFIRMED' && <Extend {...props} />}
@@ -110,6 +112,7 @@ export function OfficerEntries({ asset, booking }: BookingProps) {
   if (booking.handOver || !isCoordinator(visit)) return null;
   return (
     <>
+      <ChangePieces asset={asset} booking={booking} isOnPaper />
       <MoveBooking asset={asset} booking={booking} isOnPaper />
       <MenuForm title={t('equipment.booking.cancel')} mutation="releaseBooking" values={values} isDangerous>
         <SignedPaperInput />

@@ -42,6 +42,8 @@ export async function bookingsTab(visit: MemberVisit, asset: Asset, { data, from
   const chosenMember = findChosenMember(visit, members);
   // A coordinator who books for another member needs that member's signed paper.
   const booksForOtherMember = chosenMember !== undefined && chosenMember.id !== firm?.id;
+  const isTaxed =
+    asset.hireBaselines.some((hire) => hire.includedTaxRate) || asset.tariffs.some(({ taxRate }) => Number(taxRate));
   const toDo = data.me?.toDo ?? [];
   const main = (
     <>
@@ -71,7 +73,7 @@ export async function bookingsTab(visit: MemberVisit, asset: Asset, { data, from
           of={realisedGain(asset.results)}
           title={t('common.youSaved')}
           comparison="equipment.comparison"
-          note={asset.hireBaselines.some((hire) => hire.includedTaxRate) ? t('equipment.bothWithoutTax') : undefined}
+          note={isTaxed ? t('equipment.bothWithoutTax') : undefined}
         />
       )}
       <ChangedBills of={billChanges} />

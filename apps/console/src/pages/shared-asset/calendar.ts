@@ -1,6 +1,7 @@
 // Reads the weeks of an asset's calendar that its page has loaded.
 import type { Asset } from './asset.query';
 import { clipSlots, listEndSlots, type Slot } from './hours';
+import { hasPieces } from './pieces';
 
 export const listCalendarDays = ({ week, weekAfter, thirdWeek }: Asset) => [
   ...week.days,
@@ -17,7 +18,8 @@ export function listOpenEndSlots(asset: Asset, from: string): Slot[] {
 /** Lists the free times in which a booking that begins at `from` can end. */
 export function listFreeEndSlots(asset: Asset, from: string): Slot[] {
   const days = listCalendarDays(asset);
-  const entries = days.flatMap((day) => day.entries);
+  // Bookings overnight may leave enough pieces. Saving the form checks that.
+  const entries = days.flatMap((day) => day.entries).filter(({ of }) => of !== 'BOOKING' || !hasPieces(asset));
   const freeTimes = days.flatMap((day) => day.free);
   return listEndSlots(
     from,

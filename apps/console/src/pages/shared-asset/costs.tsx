@@ -5,6 +5,7 @@ import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { costColumns, WithdrawCost, withoutReplaced } from '../../parts/funding/cost-columns';
 import { CreditorField, type Suppliers } from '../../parts/funding/creditor';
 import { isOpen } from '../../parts/funding/steps';
+import { isRegistered } from '../../parts/money/registered';
 import { useVisit } from '../../visit';
 import type { AssetProps } from './asset.query';
 import { DayField } from './day-field';
@@ -78,7 +79,8 @@ function RecordCost({ asset, suppliers }: CostProps) {
 
 /** The fields of a cost. In a correction, `wrong` is the recorded cost, whose values fill the fields. */
 function CostFields({ asset: { currency }, suppliers, wrong }: CostProps & { readonly wrong?: Cost }) {
-  const { t } = useVisit();
+  const visit = useVisit();
+  const { t } = visit;
   const categories = t.labels('equipment.costs', ['ENERGY', 'MAINTENANCE', 'OPERATOR', 'RENT', 'INSURANCE', 'OTHER']);
   return (
     <>
@@ -87,6 +89,15 @@ function CostFields({ asset: { currency }, suppliers, wrong }: CostProps & { rea
         <CorrectedInput name="amount" currency={currency} value={wrong.amount} follows={t('funding.follows.cost')} />
       ) : (
         <Input name="amount" currency={currency} />
+      )}
+      {(isRegistered(visit) || wrong?.reclaimedTax) && (
+        <Input
+          name="reclaimedTax"
+          label={t('equipment.tax.reclaimed', { currency })}
+          currency={currency}
+          value={wrong?.reclaimedTax}
+          required={Boolean(wrong?.reclaimedTax)}
+        />
       )}
       <DayField recordedAt={wrong?.incurredAt} />
       <Input

@@ -3,6 +3,7 @@
 import {
   addressWithForm,
   Card,
+  Checkbox,
   Facts,
   isOpened,
   LinkButton,
@@ -18,6 +19,7 @@ import { listCalendarDays, listFreeEndSlots, listOpenEndSlots } from './calendar
 import { isOverdue } from './downtime';
 import { buildChoice, type Choice, type Slot } from './hours';
 import { describePriceAt } from './booking-price';
+import { hasPieces, PiecesInput } from './pieces';
 import { Times } from './times';
 import { useAssetVisit } from './asset-visit';
 
@@ -42,7 +44,7 @@ function listDays(visit: MemberVisit, asset: Asset, from: string): ShownDay[] {
   const horizon = visit.format.daysAfter(visit.format.now, asset.rules.horizonDays);
   const listedDays: ShownDay[] = [];
   for (const day of daysAhead.slice(0, shownDayCount)) {
-    const freeChoices = listChoices(day.free, listFreeEndSlots, asset);
+    const freeChoices = listChoices(hasPieces(asset) ? day.freePieces : day.free, listFreeEndSlots, asset);
     if (freeChoices.length > 0) {
       listedDays.push({ day, choices: freeChoices });
       continue;
@@ -146,10 +148,11 @@ function DayToBook({ shownDay }: { readonly shownDay: ShownDay }) {
   );
 }
 
-function describeTime({ t, format }: MemberVisit, { day, whyFull }: ShownDay, choice: Slot): string {
+function describeTime({ t, format }: MemberVisit, { day, whyFull }: ShownDay, choice: Choice): string {
   const time = isAllDay(choice, day)
     ? t('equipment.booking.allDay')
     : `${format.time(choice.start)} – ${format.time(choice.end)}`;
+  if (choice.pieces) return t('equipment.pieces.free', { time, pieces: choice.pieces });
   return whyFull ? t(`equipment.full.${whyFull}`, { time }) : time;
 }
 
@@ -190,6 +193,9 @@ function BookingForm({ asset, shownDays, firm, isOnPaper }: BookingProps) {
   const isFull = shownDay.whyFull !== undefined;
   const values = { assetId: asset.id, enterpriseId: firm.id, ...(isFull && { orWait: 'true' }) };
   const isConfirmedAtOnce = !isFull && !isOnPaper && asset.rules.approval !== 'REQUIRED';
+  // Too few pieces may be left in a time that is not full.
+  const offersWaiting = hasPieces(asset) && !isFull && Boolean(visit.refused);
+  const done = isConfirmedAtOnce ? 'booked' : 'requested';
   return (
     <MenuForm
       title={format.weekday(choice.start)}
@@ -198,9 +204,11 @@ function BookingForm({ asset, shownDays, firm, isOnPaper }: BookingProps) {
       mutation="requestBooking"
       values={values}
       submit={isFull ? t('equipment.booking.joinWaitingList') : t('equipment.booking.submit', { firm: firm.name })}
-      done={t(isConfirmedAtOnce ? 'equipment.booking.booked' : 'equipment.booking.requested')}
+      done={t(offersWaiting ? 'equipment.pieces.saved' : `equipment.booking.${done}`)}
     >
+      <PiecesInput asset={asset} />
       <Times of={choice} />
+      {offersWaiting && <Checkbox name="orWait">{t('equipment.pieces.orWait')}</Checkbox>}
       {isOnPaper && <SignedPaperInput />}
     </MenuForm>
   );

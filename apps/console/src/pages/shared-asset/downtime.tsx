@@ -6,6 +6,7 @@ import type { MemberVisit } from '../../visit';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import type { Asset, AssetProps } from './asset.query';
 import { WhenField } from './exchanges';
+import { hasPieces } from './pieces';
 import { canSayWhen } from './slot-fields';
 import { useAssetVisit } from './asset-visit';
 
@@ -27,7 +28,8 @@ function explainWhyUnusable({ t, format }: MemberVisit, asset: Asset) {
   const { downtime, retiredAt, dueBackAt } = asset;
   if (retiredAt) return t('equipment.retiredSince', { day: format.day(retiredAt) });
   if (!downtime) {
-    if (!dueBackAt || !isOverdue(asset, format.now)) return undefined;
+    // Other pieces can still be booked.
+    if (!dueBackAt || !isOverdue(asset, format.now) || hasPieces(asset)) return undefined;
     return t('equipment.stillOut', { time: format.dayAndTime(dueBackAt) });
   }
   if (downtime.isUnconfirmed) return t('equipment.breakdownWaits');

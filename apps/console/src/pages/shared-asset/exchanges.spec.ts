@@ -12,7 +12,7 @@ import type { Asset } from './asset.query';
 const subject = {
   ...{ id: 'booking_1', asset: { id: 'asset_1' }, enterprise: { id: 'mill', name: 'Mill' } },
   ...{ start: '2026-03-01T06:00:00Z', end: '2026-03-01T08:00:00Z', ending: null, excused: null },
-  ...{ handOver: null, return: null, displacement: null },
+  ...{ handOver: null, return: null, displacement: null, pieces: null },
 };
 
 /** Renders a part of a page, followed by the forms that its menus open. */

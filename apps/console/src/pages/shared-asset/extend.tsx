@@ -5,6 +5,7 @@ import type { Asset, AssetProps } from './asset.query';
 import type { Booking } from './booked.query';
 import { listCalendarDays, listOpenEndSlots } from './calendar';
 import { clipSlots, listHours, type Slot } from './hours';
+import { hasPieces } from './pieces';
 
 /**
  * Lists the ends to which a booking can be extended. They follow from the opening hours and the calendar's entries. The
@@ -17,7 +18,8 @@ function listLaterEnds(asset: Asset, booking: Slot, now: string): string[] {
   const pause = (rules.pauseMinutes ?? 0) * 60_000;
   const nextStarts = listCalendarDays(asset)
     .flatMap(({ entries }) => entries)
-    .filter(({ end }) => end > booking.end)
+    // Other bookings may leave enough pieces. Saving the form checks that.
+    .filter(({ end, of }) => end > booking.end && !(of === 'BOOKING' && hasPieces(asset)))
     .map((entry) => shift(entry.start, entry.of === 'BOOKING' || entry.of === 'RUN' ? -pause : 0));
   const [end = now] = [shift(booking.start, rules.maximumMinutes * 60_000), ...nextStarts].sort();
   const start = booking.end > now ? booking.end : now;
@@ -35,7 +37,12 @@ export function Extend({ asset, booking }: AssetProps & { readonly booking: Book
   const earliestEnd = shift(booking.end, needsApproval ? asset.rules.minimumMinutes * 60_000 : 0);
   const ends = listLaterEnds(asset, booking, format.now).filter((end) => end >= earliestEnd);
   if (ends.length === 0) return null;
-  const newBookingValues = { assetId: asset.id, enterpriseId: booking.enterprise?.id, start: booking.end };
+  const newBookingValues = {
+    assetId: asset.id,
+    enterpriseId: booking.enterprise?.id,
+    start: booking.end,
+    pieces: booking.pieces?.toString(),
+  };
   return (
     <MenuForm
       title={t('equipment.booking.extend')}

@@ -104,6 +104,9 @@ export const costsDocument = graphql(
             amount {
               ...Sum
             }
+            reclaimedTax {
+              ...Sum
+            }
           }
         }
       }

@@ -9,7 +9,7 @@ import { requireTicked } from '../../parts/lists/require-ticked';
 import { askAboutOwnWaiting } from '../../parts/corrections/own-waiting';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { askAboutHirePrice } from '../../parts/prices-alone/questions';
-import { askAboutPriceOvernight } from './booking-price';
+import { askAboutFurtherPieces, askAboutPriceOvernight, requireFreePieces } from './booking-price';
 import { leaveOutUnchangedDay } from './day-field';
 import { addDatesToTimes } from './logbook-form';
 import { showBillOfNewEntry, showBillOfNewTimes } from './new-bill';
@@ -80,8 +80,15 @@ export const sharedAssetForms = [
   defineForm('reportBreakdown', { unguarded: 'addsEntry' }),
   defineForm('reportDamage', { unguarded: 'addsEntry' }),
   defineForm('reportDowntime', { unguarded: 'addsEntry' }),
-  defineForm('requestBooking', { unguarded: 'addsEntry', questions: [askAboutPriceOvernight] }),
-  defineForm('requestRecurringBooking', { unguarded: 'addsEntry', questions: [askAboutPriceOvernight] }),
+  defineForm('requestBooking', {
+    unguarded: 'addsEntry',
+    checks: [requireFreePieces],
+    questions: [askAboutFurtherPieces, askAboutPriceOvernight],
+  }),
+  defineForm('requestRecurringBooking', {
+    unguarded: 'addsEntry',
+    questions: [askAboutFurtherPieces, askAboutPriceOvernight],
+  }),
   defineForm('retireAsset', { unguarded: 'takesStep' }),
   defineForm('scheduleMaintenance', { unguarded: 'addsEntry' }),
   defineForm('scheduleRun', { unguarded: 'addsEntry' }),

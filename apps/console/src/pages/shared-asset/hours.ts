@@ -56,6 +56,8 @@ export interface Limits {
 
 /** A period in which a booking can begin, with the times to choose from. */
 export interface Choice extends Slot {
+  /** How many pieces are free in that period. */
+  readonly pieces?: number;
   readonly starts: readonly string[];
   /** An end can be on a later day, if the asset is free until then. */
   readonly ends: readonly string[];

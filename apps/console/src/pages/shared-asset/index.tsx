@@ -32,7 +32,14 @@ const document = graphql(`
         fundings {
           outcome
         }
+        owner {
+          kind
+        }
+        rules {
+          pieces
+        }
         tariffs {
+          taxRate
           basis
           startsAt
           member {

@@ -5,9 +5,18 @@ import type { Ask } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { question } from '../../forms/questions';
 import type { MemberVisit } from '../../visit';
+import { readPieces } from './pieces';
 
 const quoteDocument = graphql(`
-  query CorrectionQuote($id: ID!, $start: DateTime!, $end: DateTime!, $userId: ID, $first: String, $last: String) {
+  query CorrectionQuote(
+    $id: ID!
+    $start: DateTime!
+    $end: DateTime!
+    $userId: ID
+    $pieces: Int
+    $first: String
+    $last: String
+  ) {
     booking(id: $id) {
       enterprise {
         id
@@ -19,7 +28,14 @@ const quoteDocument = graphql(`
           currency
         }
       }
-      correctionQuote(start: $start, end: $end, enterpriseId: $userId, firstReading: $first, lastReading: $last) {
+      correctionQuote(
+        start: $start
+        end: $end
+        enterpriseId: $userId
+        pieces: $pieces
+        firstReading: $first
+        lastReading: $last
+      ) {
         amount
         currency
       }
@@ -63,6 +79,7 @@ interface Correction {
   readonly end: string;
   /** The enterprise that used the asset, according to the correction. */
   readonly userId?: string;
+  readonly pieces?: number | null;
 }
 
 async function askAboutNewBill({ query, format }: MemberVisit, correction: Correction) {
@@ -90,5 +107,5 @@ export const showBillOfNewEntry: Ask = (form, visit) => {
   const times = readTimes(form, visit, { start: 'startsAt', end: 'endsAt' });
   const readings = readMeter(form, visit);
   if (!ids.id || !ids.userId || !times || !readings) return [];
-  return askAboutNewBill(visit, { ...ids, ...times, ...readings });
+  return askAboutNewBill(visit, { ...ids, ...times, ...readings, pieces: readPieces(form, visit) });
 };

@@ -6,10 +6,18 @@ import { maySend } from '../../api/mutations';
 import { Card, Facts, Hidden, Input, MenuForm, Row, RowMenu, type WithChildren } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
-import type { Money } from '../../texts/formatter';
 import { useVisit, type Visit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
-import { BasisInput, fees, findCurrentTariff, isTariffReplaced, rateInWords, TariffFields, type Per } from './tariff';
+import {
+  BasisInput,
+  fees,
+  findCurrentTariff,
+  isTariffReplaced,
+  rateInWords,
+  TariffFields,
+  tariffInWords,
+} from './tariff';
+import { hasPieces } from './pieces';
 import { correctableSince } from './use-forms';
 import { hasRightTo } from '../../parts/funding/rights';
 
@@ -112,17 +120,16 @@ export function Prices({ asset, children }: AssetProps & WithChildren) {
   const { t, format } = visit;
   const currentTariff = findCurrentTariff(asset.tariffs, format.now);
   const hirePrices = listHirePrices(asset);
-  const describeRate = (amount: Money, per: Per) => rateInWords(visit, asset, amount, per);
   const comingTariffs = asset.tariffs.filter(({ startsAt }) => startsAt > format.now);
   const earlierTariffs = maySend(asset, 'changeAccessRules') ? listEarlierTariffs(visit, asset) : [];
   const describeTariff = (tariff: Tariff) => (
-    <RateWithMenu rate={describeRate(tariff.member, tariff.basis)}>
+    <RateWithMenu rate={tariffInWords(visit, asset, tariff)}>
       <CorrectTariff asset={asset} wrong={tariff} />
     </RateWithMenu>
   );
   const describeHire = (hire: HirePrice) => (
     <>
-      <RateWithMenu rate={describeRate(hire.rate, hire.per)}>
+      <RateWithMenu rate={rateInWords(visit, asset, hire.rate, hire.per)}>
         <CorrectHirePrice asset={asset} wrong={hire} />
       </RateWithMenu>
       {hire.includedTaxRate && (
@@ -135,7 +142,7 @@ export function Prices({ asset, children }: AssetProps & WithChildren) {
   );
   const memberPrice = currentTariff ? describeTariff(currentTariff) : t('equipment.prices.free');
   const nonMemberPrice =
-    currentTariff && asset.rules.nonMembers && describeRate(currentTariff.nonMember, currentTariff.basis);
+    currentTariff && asset.rules.nonMembers && tariffInWords(visit, asset, currentTariff, currentTariff.nonMember);
   const feeFacts = fees.map((name) => [t(`equipment.prices.${name}`), currentTariff?.[name]] as const);
   const comingFacts = comingTariffs.map((tariff) => {
     const label = t('equipment.priceFrom', { day: format.shortDay(tariff.startsAt) });
@@ -152,7 +159,7 @@ export function Prices({ asset, children }: AssetProps & WithChildren) {
     return [earlierLabel ?? label, describeHire(hire)] as const;
   });
   return (
-    <Card title={t('equipment.prices.title')}>
+    <Card title={t('equipment.prices.title')} note={hasPieces(asset) && t('equipment.pieces.pricesNote')}>
       <Facts
         of={[
           [t('equipment.prices.member'), memberPrice],

@@ -8,12 +8,13 @@ import { showCorrection } from '../../parts/corrections/compared-figures';
 import { withoutSign } from '../../parts/money/amounts';
 import { askAboutTariff } from '../../parts/prices-alone/questions';
 import type { MemberVisit } from '../../visit';
+import { readPieces } from './pieces';
 
 const releaseDocument = graphql(`
-  query ReleaseQuote($id: ID!, $start: DateTime, $end: DateTime) {
+  query ReleaseQuote($id: ID!, $start: DateTime, $end: DateTime, $pieces: Int) {
     booking(id: $id) {
       cutOffAt
-      releaseQuote(start: $start, end: $end) {
+      releaseQuote(start: $start, end: $end, pieces: $pieces) {
         isLate
         fee {
           amount
@@ -46,7 +47,7 @@ export const askAboutLateRelease: Ask = async (form, { query, format }) => {
   const end = readTime(form, 'end', { format });
   const bookingId = readText(form, 'bookingId');
   if (!bookingId) return [];
-  const { booking } = await query(releaseDocument, { id: bookingId, start, end });
+  const { booking } = await query(releaseDocument, { id: bookingId, start, end, pieces: readPieces(form, { format }) });
   const quote = booking?.releaseQuote;
   const askedAt = readTime(form, 'askedAt', { format });
   const wasAskedInTime = booking && askedAt && askedAt < booking.cutOffAt;
@@ -63,6 +64,7 @@ const differencesDocument = graphql(`
     $member: String!
     $nonMember: String!
     $minimumCharge: String!
+    $taxRate: String
   ) {
     sharedAsset(id: $id) {
       tariffDifferences(
@@ -71,6 +73,7 @@ const differencesDocument = graphql(`
         member: $member
         nonMember: $nonMember
         minimumCharge: $minimumCharge
+        taxRate: $taxRate
       ) {
         uses
         enterprise {
@@ -104,7 +107,9 @@ function readTariffTerms(form: FormData, { format }: MemberVisit) {
   const prices = { member, nonMember: read('nonMember', member), minimumCharge: read('minimumCharge', '0') };
   const basis = bases.find((base) => base === readText(form, 'basis'));
   const arePricesValid = Object.values(prices).every((price) => validPrice.test(price));
-  return basis && arePricesValid ? { ...prices, basis } : undefined;
+  const taxPercent = Number(format.read(readText(form, 'taxRate.percent') || '0', {}));
+  const taxRate = form.has('taxRate.percent') ? (taxPercent / 100).toFixed(6) : null;
+  return basis && arePricesValid && taxPercent >= 0 && taxPercent < 100 ? { ...prices, basis, taxRate } : undefined;
 }
 
 /** Loads what each member pays more or less under the corrected tariff. It returns undefined if no bill changes. */

@@ -2,6 +2,7 @@ import { maySend } from '../../api/mutations';
 import { Input, MenuForm } from '../../components';
 import { useAssetVisit } from './asset-visit';
 import type { AssetProps } from './asset.query';
+import { PiecesInput } from './pieces';
 import { SlotFields } from './slot-fields';
 
 /** The entry of a member's menu that books the same time every day, week or month. */
@@ -17,6 +18,7 @@ export function RecurringBooking({ asset }: AssetProps) {
       values={{ assetId: asset.id, enterpriseId: firm.id }}
       submit={t('equipment.recurring.submit')}
     >
+      <PiecesInput asset={asset} />
       <SlotFields asset={asset} />
       <Input
         name="every"

@@ -17,6 +17,7 @@ const workingHours = { start: '08:00', end: '18:00' };
  */
 export const usualRules: Rules = {
   approval: 'NONE',
+  pieces: null,
   nonMembers: false,
   openingHours: weekdays.slice(0, 6).map((weekday) => ({ weekday, ...workingHours })),
   canBeKeptOvernight: true,
@@ -41,6 +42,7 @@ export const usualRules: Rules = {
 /** Returns the rules that `RulesFields` does not ask for, as values for hidden form fields. */
 export function buildHiddenRuleValues({ quota, ...flatRules }: Rules): Record<string, string> {
   const rulesWithFields = [
+    'pieces',
     'openingHours',
     'maximumMinutes',
     'pauseMinutes',
@@ -58,13 +60,27 @@ export function buildHiddenRuleValues({ quota, ...flatRules }: Rules): Record<st
   for (const [name, value] of Object.entries(hiddenRules)) {
     if (value != null) values[`rules.${name}`] = String(value);
   }
-  // An absent pause would stay as it is, so an emptied field is sent as 0.
+  // An absent pause or number would stay as it is, so an emptied field is sent as 0 or 1.
   if (flatRules.pauseMinutes) values['else.rules.pauseMinutes'] = '0';
+  if (flatRules.pieces) values['else.rules.pieces'] = '1';
   return values;
 }
 
 /** The form offers these lengths for the longest booking, in hours, beside the present one. */
 const usualLongestHours = [2, 4, 8, 24, 72, 168];
+
+export function PieceCountInput({ value }: { readonly value?: number | null }) {
+  const { t } = useVisit();
+  return (
+    <Input
+      name="rules.pieces"
+      label={t('equipment.pieces.all')}
+      hint={t('equipment.pieces.help')}
+      value={value}
+      inputMode="numeric"
+    />
+  );
+}
 
 /** Asks who can book an asset, on which days, and for how long. */
 export function RulesFields({ rules }: { readonly rules: Rules }) {
@@ -150,6 +166,7 @@ export function RuleFacts({ rules }: { readonly rules: Rules }) {
   return (
     <Facts
       of={[
+        (rules.pieces ?? 1) > 1 && [t('equipment.pieces.all'), rules.pieces],
         [t('equipment.openingDays'), openings.length > 0 ? openings : t('equipment.booking.allDay')],
         [t('equipment.longestBooking'), format.hours(rules.maximumMinutes / 60)],
         [t('change.field.pauseMinutes'), rules.pauseMinutes],

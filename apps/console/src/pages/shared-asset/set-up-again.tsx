@@ -47,7 +47,12 @@ export async function setUpAgain(visit: MemberVisit, asset: Asset, suppliers: Su
       <NextStepCard title={t('equipment.setUp.again')} note={!proposal.isWithdrawn && t('equipment.setUp.rejected')}>
         <Form mutation="commissionAsset" values={{ assetId }} submit={t('equipment.setUp.submit')}>
           <Hidden values={{ title }} />
-          <SetUpFields currency={currency} suppliers={suppliers} papers={proposal} />
+          <SetUpFields
+            currency={currency}
+            suppliers={suppliers}
+            papers={proposal}
+            isOfConsortium={asset.owner.kind === 'CONSORTIUM'}
+          />
           {unit && <Input name="reading" label={t('equipment.meterReading', { unit })} required />}
         </Form>
       </NextStepCard>

@@ -7,13 +7,14 @@ import { Condition, FieldRow, FoldedFields, Input, Stack, type WithChildren } fr
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { CreditorField, type Suppliers } from '../../parts/funding/creditor';
 import { useVisit } from '../../visit';
-import { fees } from './tariff';
+import { fees, TaxRateInput } from './tariff';
 
 type Paper = ComponentProps<typeof EarlierPaper>['of'];
 
 interface SetUpProps {
   readonly currency: string;
   readonly suppliers: Suppliers | undefined;
+  readonly isOfConsortium: boolean;
   /** The papers of a set-up that is sent again. */
   readonly papers?: { readonly evidence: Paper; readonly comparisonEvidence: Paper };
 }
@@ -41,7 +42,7 @@ function ValueFields({ currency, suppliers, papers }: SetUpProps) {
   );
 }
 
-function PriceFields({ currency, papers }: SetUpProps) {
+function PriceFields({ currency, papers, isOfConsortium }: SetUpProps) {
   const { t } = useVisit();
   return (
     <>
@@ -53,6 +54,7 @@ function PriceFields({ currency, papers }: SetUpProps) {
           options={t.labels('equipment.setUp.per', ['HOUR', 'METER', 'BOOKING'])}
         />
       </FieldRow>
+      <TaxRateInput name="tariff.taxRate" isOfConsortium={isOfConsortium} />
       <FieldRow areWide>
         <Amount
           name="hireRate.rate"

@@ -7,7 +7,7 @@ import type { Suppliers } from '../../parts/funding/creditor';
 import { isOpen, offered } from '../../parts/funding/steps';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import type { Asset, AssetProps } from './asset.query';
-import { buildHiddenRuleValues, RulesFields } from './rules';
+import { buildHiddenRuleValues, PieceCountInput, RulesFields } from './rules';
 import { HirePriceFields } from './prices';
 import { PurchaseFields } from './purchase';
 import { TariffFields } from './tariff';
@@ -46,6 +46,7 @@ const buildStepFields = (visit: MemberVisit, { asset, suppliers }: PurchaseProps
   changeAccessRules: (
     <>
       <Hidden values={{ rulesVersion: asset.rulesVersion, ...buildHiddenRuleValues(asset.rules) }} />
+      {!asset.meterUnit && <PieceCountInput value={asset.rules.pieces} />}
       <RulesFields rules={asset.rules} />
     </>
   ),

@@ -4,7 +4,8 @@ import { Checkbox, Hidden, Input } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import type { Money } from '../../texts/formatter';
 import { shift } from '../../texts/moments';
-import { useVisit, type Visit } from '../../visit';
+import { isRegistered } from '../../parts/money/registered';
+import { useMemberVisit, useVisit, type Visit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
 
 export const fees = ['minimumCharge', 'noShowFee', 'lateReleaseFee'] as const;
@@ -59,6 +60,12 @@ export function TariffFields({ asset, wrong }: AssetProps & { readonly wrong?: A
       )}
       {renderAmountInput('member')}
       <BasisInput name="basis" asset={asset} value={wrong?.basis} />
+      <TaxRateInput
+        name="taxRate"
+        isOfConsortium={asset.owner.kind === 'CONSORTIUM'}
+        earlier={presetTariff}
+        isCorrection={isCorrection}
+      />
       {amounts.map((name) =>
         name === 'nonMember' && copiesMemberPrice ? (
           // While non-members can't book, they get the members' price. A field `same.<path>` copies the value of
@@ -74,6 +81,37 @@ export function TariffFields({ asset, wrong }: AssetProps & { readonly wrong?: A
         </Checkbox>
       )}
     </>
+  );
+}
+
+interface TaxRateProps {
+  readonly name: string;
+  readonly isOfConsortium: boolean;
+  /** The tariff that this one follows or corrects. */
+  readonly earlier?: { readonly taxRate: string | null } | undefined;
+  readonly isCorrection?: boolean;
+}
+
+/**
+ * Asks for the rate of tax, if the association is registered or the earlier tariff has one. A new tariff without an
+ * earlier rate begins with the association's own. A consortium may not be registered, so nothing is assumed for it.
+ */
+export function TaxRateInput({ name, isOfConsortium, earlier, isCorrection }: TaxRateProps) {
+  const visit = useMemberVisit();
+  const { t, who } = visit;
+  if (!isRegistered(visit) && !Number(earlier?.taxRate)) return null;
+  const ownRate = isCorrection || isOfConsortium ? undefined : who.association?.rules?.salesTax;
+  const value = earlier?.taxRate ?? ownRate;
+  // An absent rate would stay as it is, so one that was set is replaced by typing 0.
+  return (
+    <Input
+      name={name}
+      label={t('equipment.tax.rate')}
+      hint={t('equipment.tax.help')}
+      value={value}
+      required={Boolean(earlier?.taxRate)}
+      size={4}
+    />
   );
 }
 
@@ -109,21 +147,31 @@ export function BasisInput({ name, asset: { meterUnit, tariffs }, value }: Basis
   );
 }
 
-/** Describes a rate, such as "120.00 ETB per hour". */
-export const rateInWords = (
-  { t, format }: Visit,
-  { meterUnit }: Pick<Asset, 'meterUnit'>,
-  rate: Money,
-  per: Per,
-): string => `${format.quoted(rate)} ${rate.currency} ${t(`equipment.per.${per}`, { unit: meterUnit ?? '' })}`;
+interface Priced extends Pick<Asset, 'meterUnit'> {
+  readonly rules: Pick<Asset['rules'], 'pieces'>;
+  readonly owner: Pick<Asset['owner'], 'kind'>;
+}
 
-type Tariff = Pick<Asset['tariffs'][number], 'startsAt' | 'member' | 'basis'>;
+/** Describes a rate, such as "120.00 ETB per hour". */
+export function rateInWords({ t, format }: Visit, { meterUnit, rules }: Priced, rate: Money, per: Per): string {
+  const words = `${format.quoted(rate)} ${rate.currency} ${t(`equipment.per.${per}`, { unit: meterUnit ?? '' })}`;
+  return (rules.pieces ?? 1) > 1 ? t('equipment.pieces.forEach', { rate: words }) : words;
+}
+
+/** Describes a tariff's rate with its tax, such as "120.00 ETB per hour, plus 20 % tax". */
+export function tariffInWords(visit: Visit, asset: Priced, { member, basis, taxRate }: Tariff, price = member): string {
+  const rate = rateInWords(visit, asset, price, basis);
+  if (!taxRate || !Number(taxRate)) return rate;
+  return visit.t('equipment.tax.added', { rate, tax: visit.format.percent(taxRate), owner: asset.owner.kind });
+}
+
+type Tariff = Pick<Asset['tariffs'][number], 'startsAt' | 'member' | 'basis' | 'taxRate'>;
 
 export const findCurrentTariff = <DatedTariff extends Tariff>(tariffs: readonly DatedTariff[], now: string) =>
   tariffs.findLast(({ startsAt }) => startsAt <= now);
 
 /** Describes what members pay at present. It returns undefined if no tariff is in force. */
-export function memberRateInWords(visit: Visit, asset: Pick<Asset, 'meterUnit'> & { tariffs: readonly Tariff[] }) {
+export function memberRateInWords(visit: Visit, asset: Priced & { tariffs: readonly Tariff[] }) {
   const tariff = findCurrentTariff(asset.tariffs, visit.format.now);
-  return tariff && rateInWords(visit, asset, tariff.member, tariff.basis);
+  return tariff && tariffInWords(visit, asset, tariff);
 }

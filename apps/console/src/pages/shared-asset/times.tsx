@@ -3,6 +3,8 @@ import { Input, Row } from '../../components';
 import type { Visit } from '../../visit';
 import type { Choice, Slot } from './hours';
 import { useAssetVisit } from './asset-visit';
+import { describePieces } from './pieces';
+import { joinWithCommas } from '../../texts/join';
 
 interface TimesProps {
   readonly of: Pick<Choice, 'starts' | 'ends'>;
@@ -26,5 +28,5 @@ export function Times({ of: { starts, ends }, end = ends[0] }: TimesProps) {
 }
 
 /** Names a booked time, such as "Monday 5 January, 9:00 – 12:00". */
-export const describeSlot = ({ format }: Visit, slot: Slot): string =>
-  `${format.weekday(slot.start)}, ${format.span(slot)}`;
+export const describeSlot = (visit: Visit, slot: Slot & { readonly pieces?: number | null }): string =>
+  joinWithCommas(visit.format.weekday(slot.start), visit.format.span(slot), describePieces(visit, slot));

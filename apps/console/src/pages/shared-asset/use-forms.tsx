@@ -8,6 +8,7 @@ import { isCoordinator, type MemberVisit } from '../../visit';
 import { useAssetVisit } from './asset-visit';
 import type { AssetProps } from './asset.query';
 import { decidesOn, isKeeper } from './missed';
+import { PiecesInput } from './pieces';
 import { canSayWhen } from './slot-fields';
 import { UseFields } from './use-fields';
 import type { Use } from './uses.query';
@@ -34,6 +35,7 @@ function EntryFields({ asset, members, wrong }: EntryProps) {
   return (
     <>
       <Input name="enterpriseId" label={t('common.member')} options={options} value={user?.id} required />
+      <PiecesInput asset={asset} value={wrong?.pieces} isPast />
       <UseFields
         asset={asset}
         times={times}

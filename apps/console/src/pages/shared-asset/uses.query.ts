@@ -6,6 +6,7 @@ const useFields = graphql(`
     id
     start
     end
+    pieces
     enteredAt
     isConfirmedByLogbook
     enterprise {
@@ -31,6 +32,10 @@ const useFields = graphql(`
     }
     bill {
       amount {
+        amount
+        currency
+      }
+      tax {
         amount
         currency
       }

@@ -3,6 +3,7 @@
 import { EmptyState, isOpened, loadPage, Table, type TableColumns } from '../../components';
 import { nameColumn } from '../../parts/members/member-column';
 import { membersByName } from '../../parts/pickers/members-by-name';
+import { joinWithDots } from '../../texts/join';
 import { isCoordinator, type MemberVisit } from '../../visit';
 import type { Asset, AssetData } from './asset.query';
 import { EnterLogbook } from './logbook-form';
@@ -52,6 +53,7 @@ function listColumns(visit: MemberVisit, rows: readonly Use[]): TableColumns<Use
       note: (use) => format.span(getActualTimes(use)),
     },
     member: rows.some(({ enterprise }) => enterprise?.id !== firm?.id) && nameColumn(visit),
+    pieces: rows.some((row) => row.pieces) && { label: t('change.field.pieces'), value: ({ pieces }) => pieces ?? 1 },
     origin: {
       label: t('equipment.uses.origin'),
       value: (use) => describeOrigin(visit, use),
@@ -60,7 +62,11 @@ function listColumns(visit: MemberVisit, rows: readonly Use[]): TableColumns<Use
     bill: {
       label: t('funding.cost'),
       value: ({ bill }) => bill?.amount,
-      note: ({ bill }) => bill?.replaced && t('equipment.uses.formerBill', { bill: format.money(bill.replaced) }),
+      note: ({ bill }) =>
+        joinWithDots(
+          bill?.tax && t('equipment.tax.included', { tax: format.money(bill.tax) }),
+          bill?.replaced && t('equipment.uses.formerBill', { bill: format.money(bill.replaced) }),
+        ),
       place: 'key',
     },
   };

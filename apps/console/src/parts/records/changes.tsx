@@ -11,7 +11,7 @@ import { findMissingProof } from './missing-proof';
 
 /** The order in which one reads a bill. Other fields come last. */
 const fieldOrder =
-  `reason upholds title kind happenedAt supplierId partyName partyMemberId machineId reference discount amount costs
+  `reason upholds title kind happenedAt supplierId partyName partyMemberId machineId isOwnMachine reference discount amount costs
   tax grant total enterpriseId settlement defaultBorneBy paidBy isRepaid payTo purchaseFee fee commission salesTax taxOwed recovered isTurnover
   unit priceOfOthers shopPriceWithTax priceAlone unitPriceAlone comparedAt saved proof`.split(/\s+/);
 

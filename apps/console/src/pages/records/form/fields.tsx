@@ -99,9 +99,10 @@ export function Papers({ kind, corrected }: PartProps) {
 }
 
 /** A rate is asked for only if the association or the corrected record has one. */
-function Rates({ corrected }: PartProps) {
+function Rates({ corrected, form }: PartProps) {
   const { t, who } = useMemberVisit();
   return rateNames
+    .filter((name) => !listUnusedFields(form).includes(`${name}.percent`))
     .filter((name) => Number(who.association?.rules?.[name]) > 0 || Number(corrected?.[name]) > 0)
     .map((name) => <Input name={name} hint={t(`recorded.form.rates.${name}`)} />);
 }
@@ -122,10 +123,16 @@ export function RareFields(parts: PartProps) {
         {kind !== 'SALE' && <Amount name="tax" form={form} />}
         <Amount name="grant" form={form} />
         <Amount name="commission" form={form} />
-        {kind === 'PURCHASE' && <Rates {...parts} />}
+        <Rates {...parts} />
         <Field name="partyMember" label={t('recorded.form.partyMember', { kind })} list="members" autocomplete="off" />
         {kind === 'MACHINE' && machines.length > 0 && (
-          <Input name="machineId" label={t('recorded.form.machine')} options={machines} blank="" />
+          <Input
+            name="machineId"
+            label={t('recorded.form.machine')}
+            hint={t('recorded.form.machineHint')}
+            options={machines}
+            blank=""
+          />
         )}
         <Cluster label={t('common.cluster')} of={clusters} />
       </Stack>

@@ -11,10 +11,10 @@ interface EarlierTerms extends Rates {
   readonly isTurnover: boolean | null;
 }
 
-/** Fills in the association's fee and tax rate. The correction of a billed purchase keeps that purchase's rates. */
+/** Fills in the association's fee and tax rate. The correction of a billed purchase or machine keeps its rates. */
 export function presetTerms({ format, who }: MemberVisit, form: FormData, corrected?: EarlierTerms): void {
   const billed = corrected?.settlement === 'BILLED' ? corrected : undefined;
-  const rates = billed?.kind === 'PURCHASE' ? billed : who.association?.rules;
+  const rates = billed?.kind === 'PURCHASE' || billed?.kind === 'MACHINE' ? billed : who.association?.rules;
   for (const name of rateNames) {
     const rate = rates?.[name] ?? '0';
     if (Number(rate) > 0) form.set(`${name}.percent`, format.typedPercent(rate));

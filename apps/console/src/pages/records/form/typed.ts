@@ -21,7 +21,7 @@ const unusedFields: Readonly<Record<Kind, readonly string[]>> = {
   PURCHASE: ['grant.amount', 'commission.amount', 'machineId', 'isTurnover'],
   SALE: [...rateFields, 'grant.amount', 'machineId', 'isTurnover'],
   CAMPAIGN: [...rateFields, 'commission.amount', 'machineId', 'unit'],
-  MACHINE: [...rateFields, 'commission.amount', 'grant.amount', 'unit'],
+  MACHINE: ['purchaseFee.percent', 'commission.amount', 'grant.amount', 'unit'],
 };
 
 /**

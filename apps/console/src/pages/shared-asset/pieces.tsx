@@ -1,0 +1,60 @@
+// An asset can have several equal pieces, such as 20 tables. A single machine shows none of these fields.
+import { Input, MenuForm, SignedPaperInput } from '../../components';
+import { readText } from '../../forms/form-text';
+import type { Visit } from '../../visit';
+import { useAssetVisit } from './asset-visit';
+import type { Asset, AssetProps } from './asset.query';
+import type { Booking } from './booked.query';
+
+export const hasPieces = ({ rules }: Pick<Asset, 'rules'>): boolean => (rules.pieces ?? 1) > 1;
+
+/** "12 pieces", or nothing for the booking of a single machine. */
+export const describePieces = ({ t }: Visit, { pieces }: { readonly pieces?: number | null }) =>
+  pieces ? t('equipment.pieces.count', { pieces }) : undefined;
+
+/** Returns null for an empty or invalid number, which saving the form refuses. */
+export function readPieces(form: FormData, { format }: Pick<Visit, 'format'>): number | null {
+  const pieces = Number(format.read(readText(form, 'pieces'), {}));
+  return Number.isInteger(pieces) && pieces >= 1 && pieces <= mostPieces ? pieces : null;
+}
+
+/** The API's limit. */
+const mostPieces = 10_000;
+
+interface PiecesProps extends AssetProps {
+  readonly value?: number | null | undefined;
+  /** Set for a use that is over. Its number tells other members nothing. */
+  readonly isPast?: boolean;
+}
+
+export function PiecesInput({ asset, value, isPast }: PiecesProps) {
+  const { t } = useAssetVisit();
+  if (!hasPieces(asset) && !value) return null;
+  const hint = isPast ? undefined : t('equipment.pieces.othersSee');
+  return (
+    <Input name="pieces" label={t('equipment.pieces.howMany')} hint={hint} value={value} inputMode="numeric" required />
+  );
+}
+
+/** The form that changes the number of a booking that has not begun. `change` tells it from a move or a shortening. */
+export function ChangePieces({
+  asset,
+  booking,
+  isOnPaper,
+}: AssetProps & { readonly booking: Booking; readonly isOnPaper?: boolean }) {
+  const { t, format } = useAssetVisit();
+  const { id: bookingId, start, end, status, purpose, pieces } = booking;
+  if (!hasPieces(asset) || status === 'WAITLISTED' || start <= format.now) return null;
+  return (
+    <MenuForm
+      title={t('equipment.pieces.change')}
+      mutation="changeBooking"
+      values={{ bookingId, start, end, purpose: purpose ?? undefined, change: 'pieces' }}
+      submit={t('common.save')}
+    >
+      <PiecesInput asset={asset} value={pieces ?? 1} />
+      {asset.rules.approval === 'REQUIRED' && <small>{t('equipment.pieces.moreNeedApproval')}</small>}
+      {isOnPaper && <SignedPaperInput />}
+    </MenuForm>
+  );
+}
