@@ -28,6 +28,7 @@ import { knownBuyerMoves, sale } from './moves/sale';
 import { splitAtOnceMoves } from './moves/split-at-once';
 import { splitMoves } from './moves/split';
 import { suggestionMoves } from './moves/suggestion';
+import { tableMoves, usualTableMoves } from './moves/tables';
 import { unansweredMoves } from './moves/unanswered';
 import { Play, type Manner } from './play';
 import { fairMoves } from './moves/fair';
@@ -53,6 +54,8 @@ const subjects: Readonly<Record<string, Moves>> = {
   record: movesOf(record),
   interests: interestMoves,
   lateness: { ...latenessMoves, ...returnedPaymentMoves, ...unansweredMoves },
+  tables: tableMoves,
+  'tables as usual': usualTableMoves,
   closure: closureMoves,
   // Each step takes six hours. A saved history may need those alone.
   clock: { 'six hours pass': () => undefined },
@@ -174,6 +177,14 @@ function addInterests({ seed, steps }: History): History {
   return { seed, steps: [...steps, inSupplier!, inBuyer!, ...dealings.toSpliced(6, 0, ending!)] };
 }
 
+/** A third of the histories go on with tables, which are booked by number and billed with tax. */
+function addTables({ seed, steps }: History): History {
+  if (seed % 3 !== 2) return { seed, steps };
+  const groups = ['tables', 'tables', 'tables as usual', 'tables as usual', 'payments', 'disputes'].map(listMoves);
+  const moves = drawValues(anyStepFrom([...groups, [['association', 'months pass'] as const]]), seed, 16);
+  return { seed, steps: [...steps, ...moves] };
+}
+
 /** In an eighth of the histories, the association is closed and reopened at the end. No closing is left waiting. */
 function addClosures({ seed, steps }: History): History {
   if (seed % 8 !== 5) return { seed, steps };
@@ -181,7 +192,7 @@ function addClosures({ seed, steps }: History): History {
 }
 
 export const anyHistory = anyBeginning.map((beginning): History => ({
-  ...addClosures(addInterests(addLateness(addRecords(beginning)))),
+  ...addClosures(addInterests(addLateness(addTables(addRecords(beginning))))),
   timeZone: chooseTimeZone(beginning.seed),
 }));
 
@@ -202,6 +213,7 @@ export const tours: Readonly<Record<string, History>> = {
     ],
     2,
   ),
+  tables: buildTour([...listMoves('tables'), ...listMoves('tables as usual')], 3),
   closure: buildTour(listMoves('closure')),
   business: buildTour([...wholeCourses(Object.keys(businessMoves)), ['payments', 'most debts are paid']]),
   'all kinds': buildTour([...wholeCourses(Object.keys(movesByKind)), ...Object.keys(commonMoves).flatMap(listMoves)]),

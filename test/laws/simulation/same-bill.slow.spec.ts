@@ -9,6 +9,7 @@ import { asRound } from './laws/any-way/as-round';
 import { noExtras, toMoney, type Case } from './laws/any-way/cases';
 import { requireHledgerAgrees } from './laws/any-way/journal';
 import { readOutcome } from './laws/any-way/outcome';
+import { requireSameOnOwnMachine } from './laws/any-way/own-machine';
 import { beginCase, finishCase, listWays, playCase } from './laws/any-way/playing';
 import { dispute } from './moves/disputes';
 import { longWay } from './laws/any-way/long-way';
@@ -95,9 +96,9 @@ it('Two stands share a grant of 39.01 to the cent by every way', async () => {
   expect(outcome).toMatchObject({ 'CAMPAIGN 2026-12-28 subsidy': 39_01 });
 });
 
-const press: Case = { ...flour, kind: 'MACHINE', rules: registered, rows: twoRows(2, 20_00) };
+const press: Case = { ...flour, kind: 'MACHINE', rows: twoRows(2, 20_00) };
 
-it.each(listWays(press))('Hire has no tax, and what mediators take off lowers its income, %s', async (_way, enter) => {
+it.each(listWays(press))('What mediators take off the hire lowers its income, %s', async (_way, enter) => {
   const play = beginCase(press, enter);
   const { left, ...disputed } = dispute(play);
   play.officer(ProposeDisputeOutcome, { ...disputed, amount: etb(15), grounds: 'It stood still.' });
@@ -105,6 +106,29 @@ it.each(listWays(press))('Hire has no tax, and what mediators take off lowers it
   expect(left).toBe(20_00);
   expect(outcome).toMatchObject({ '2026 income USE': 40_00, '2027 income USE': -5_00, '2026 saved': 16_00 });
   expect(Object.keys(outcome).join()).not.toMatch(/LOSSES|TAX/);
+});
+
+describe('A registered group hires out its machine for 20 plus 20 % tax to each of two members.', () => {
+  const hire = { ...press, rules: registered, taxRate: '0.2' };
+
+  it.each(['paid', 'half written off'] as const)(
+    'Each way bills 24 and has the same books if a bill is %s',
+    async (bills) => {
+      expect(await requireSameByEachWay({ ...hire, bills })).toMatchObject({ [bill]: 24_00, '2026 income USE': 40_00 });
+    },
+  );
+
+  it.each(listWays(hire))('Mediators’ reduction of 6 lowers the tax by 1, %s', async (_way, enter) => {
+    const play = beginCase(hire, enter);
+    const { left, ...disputed } = dispute(play);
+    play.officer(ProposeDisputeOutcome, { ...disputed, amount: etb(18), grounds: 'It stood still.' });
+    expect(left).toBe(24_00);
+    expect(await readOutcome(finishCase(hire, play))).toMatchObject({ '2027 assets TAX': 1_00, '2026 saved': 16_00 });
+  });
+
+  it('If the machine costs the group nothing, all 56 are saved, by logbook and by record', async () => {
+    expect(await requireSameOnOwnMachine(hire)).toBe(56_00);
+  });
 });
 
 describe('A machine costs 40 plus tax, which its users pay, and 56 elsewhere.', () => {

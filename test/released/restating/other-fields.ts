@@ -8,7 +8,7 @@ export const addingMutations = words(`
   importPriceListFile makeOfficerDecision openBulkPurchase openBulkPurchaseAgain
   openCampaign openJointSale openOrderRound placeRoundOrder
   prepareSignInSheet proposeConsortium proposeDues proposeOpeningList recordTraining registerAsset registerEnterprise
-  registerPerson registerSupplier reverseBatch reverseItem`);
+  registerPerson registerSupplier requestBooking requestRecurringBooking reverseBatch reverseItem`);
 
 /** These mutations change only the fields that are sent. */
 export const patchingMutations = words('changeRules correctEntry correctSaleTerms registerEnterprises');
@@ -18,7 +18,8 @@ export const namingFields = words('corrects replaces isCorrection dutyId twinId 
 
 /** The command's own rules keep these, also if they are null. Its description says how to clear them. */
 const keptByOwnRule = {
-  changeAccessRules: 'rules.canBeKeptOvernight rules.pauseMinutes',
+  changeBooking: 'pieces',
+  changeAccessRules: 'rules.canBeKeptOvernight rules.pauseMinutes rules.pieces',
   draftStatutes: 'exchange rulePackId',
   endCampaign: 'happenedAt',
   enterPayments: 'payments.isPartOfRow',

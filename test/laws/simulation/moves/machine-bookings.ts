@@ -15,13 +15,18 @@ export const assetOf = ({ world }: Play, assetId: string): domain.Asset =>
 export const readMeter = ({ now }: Play): string =>
   String(Math.floor((Date.parse(now) - Date.parse(foundedAt)) / hour));
 
+const readingOf = (play: Play, { assetId }: Booked) => assetOf(play, assetId).meterUnit && { reading: readMeter(play) };
+
+/** Some of the pieces, if the asset has several. */
+export const anyPieces = (play: Play, assetId: string) =>
+  assetOf(play, assetId).rules?.pieces && { pieces: play.dice.pick([12, 8, 20, 1, 5]) };
+
 export function changeRules(play: Play, assetId: string, change: Partial<domain.AccessRules>): void {
   const { rules, rulesVersion } = assetOf(play, assetId);
   play.officer(domain.ChangeAccessRules, { assetId, rulesVersion, rules: { ...rules, ...change } });
 }
 
-/** Three hours, from three hours after now. */
-/** Bookings begin on a whole minute. */
+/** Three hours, from the whole minute three hours after now. */
 export function nextSlot({ now }: Play) {
   const start = later(now, 3 * hour - (Date.parse(now) % 60_000));
   return { start, end: later(start, 3 * hour) };
@@ -29,7 +34,13 @@ export function nextSlot({ now }: Play) {
 
 export function book(play: Play, assetId: string, details: object = {}, enterpriseId = play.dice.pick(members)) {
   const sinceEvent = play.world.log.length;
-  const { refusal } = play.member(domain.RequestBooking, { assetId, enterpriseId, ...nextSlot(play), ...details });
+  const { refusal } = play.member(domain.RequestBooking, {
+    assetId,
+    enterpriseId,
+    ...nextSlot(play),
+    ...anyPieces(play, assetId),
+    ...details,
+  });
   return {
     assetId,
     enterpriseId,
@@ -40,13 +51,13 @@ type Booked = ReturnType<typeof book>;
 
 export function handOver(play: Play, booking: Booked): Booked {
   play.wait(3 / 24);
-  play.officer(domain.RecordHandOver, { ...booking, condition: 'GOOD', reading: readMeter(play) });
+  play.officer(domain.RecordHandOver, { ...booking, condition: 'GOOD', ...readingOf(play, booking) });
   return booking;
 }
 
-function takeBack(play: Play, booking: Booked): Booked {
+export function takeBack(play: Play, booking: Booked): Booked {
   play.wait(play.dice.pick([3, 2, 9]) / 24);
-  play.officer(domain.RecordReturn, { ...booking, condition: 'GOOD', reading: readMeter(play) });
+  play.officer(domain.RecordReturn, { ...booking, condition: 'GOOD', ...readingOf(play, booking) });
   return booking;
 }
 
@@ -106,7 +117,12 @@ export const bookingDetours: Detours = {
   },
   'a member books every week': (play, assetId) => {
     const series = { ...nextSlot(play), every: 'WEEK', lastAt: play.inDays(15), onConflict: 'SKIP' } as const;
-    play.member(domain.RequestRecurringBooking, { assetId, enterpriseId: play.dice.pick(members), ...series });
+    play.member(domain.RequestRecurringBooking, {
+      assetId,
+      enterpriseId: play.dice.pick(members),
+      ...series,
+      ...anyPieces(play, assetId),
+    });
     play.wait(0.5);
   },
   'a running booking is extended': (play, assetId) => {

@@ -5,13 +5,13 @@ import { later, type EnterpriseId } from '@jointly/kernel';
 import { members } from '../founding';
 import type { Play } from '../play';
 import { reason, type Detours } from './course';
-import { assetOf, book, handOver, readMeter, use as bookAndUse } from './machine-bookings';
+import { anyPieces, assetOf, book, handOver, readMeter, use as bookAndUse } from './machine-bookings';
 
 function enter(play: Play, assetId: string, enterpriseId: EnterpriseId = play.dice.pick(members)) {
   play.wait(1);
   const lastReading = readMeter(play);
   const entry = { startsAt: later(play.now, -7_200_000), endsAt: play.now };
-  const readings = { firstReading: String(Number(lastReading) - 2), lastReading };
+  const readings = anyPieces(play, assetId) || { firstReading: String(Number(lastReading) - 2), lastReading };
   play.officer(domain.RecordPastUse, { assetId, enterpriseId, ...entry, ...readings });
 }
 
@@ -33,7 +33,9 @@ export const logbookDetours: Detours = {
     const end = { endsAt: play.now, lastReading: readMeter(play) };
     play.wait(play.dice.pick([1, 40]));
     const ids = { assetId, enterpriseId: booking.enterpriseId };
-    play.officer(domain.RecordPastUse, { ...ids, ...start, ...end });
+    const pieces = anyPieces(play, assetId);
+    const entry = pieces ? { startsAt: start.startsAt, endsAt: end.endsAt, ...pieces } : { ...start, ...end };
+    play.officer(domain.RecordPastUse, { ...ids, ...entry });
     const [bookingId = ''] = play.ids(assetId, 'bookingId');
     if (play.dice.oneIn(3)) play.officer(domain.WithdrawUse, { ...ids, bookingId, reason });
   },

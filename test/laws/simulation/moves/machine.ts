@@ -92,7 +92,7 @@ function sell(play: Play, assetId: string, birr: number): void {
   play.officer(domain.RetireAsset, { assetId, reason, salePrice: etb(birr), ...buyer });
 }
 
-const ownershipDetours: Detours = {
+export const ownershipDetours: Detours = {
   'shares are issued and passed on': (play, assetId) => {
     const enterpriseId = play.dice.pick(members);
     settleAction(play, assetId);
@@ -132,7 +132,7 @@ const ownershipDetours: Detours = {
     changeRules(play, assetId, { isInvoicedMonthly: !assetOf(play, assetId).rules.isInvoicedMonthly }),
 };
 
-const upkeepDetours: Detours = {
+export const upkeepDetours: Detours = {
   'it is repaired': (play, assetId) => {
     const cost = { amount: etb(play.dice.pick([1200, 90])), evidence: paper, ...play.dice.maybe({ supplierId }) };
     play.officer(domain.RecordAssetCost, { assetId, category: 'MAINTENANCE', variable: false, ...cost });

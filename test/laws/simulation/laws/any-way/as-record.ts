@@ -1,5 +1,5 @@
 // Enters a case as a billed record.
-import { groupBy, omit, sumBy } from 'es-toolkit';
+import { groupBy, omit, pick, sumBy } from 'es-toolkit';
 import { withWholeDays, type RecordInput } from '@jointly/domain';
 import { oilCluster, paper, secondTreasurer, supplierId } from '@jointly/domain/testing';
 import { allocate, Decimal, type Money } from '@jointly/kernel';
@@ -43,6 +43,7 @@ function describeCharges(papers: Case) {
   const tax = sumTax(papers);
   return {
     ...(kind === 'PURCHASE' && rules),
+    ...(kind === 'MACHINE' && pick(rules, ['salesTax'])),
     ...((kind === 'CAMPAIGN' || kind === 'MACHINE') && { isTurnover: true }),
     ...(freight > 0 && { costs: toMoney(freight) }),
     ...(tax > 0 && { tax: toMoney(tax) }),
@@ -51,7 +52,7 @@ function describeCharges(papers: Case) {
   };
 }
 
-function describeRecord(papers: Case): RecordInput {
+export function describeRecord(papers: Case): RecordInput {
   const { kind, isProven } = papers;
   const statement: RecordInput = {
     clusterId: oilCluster,

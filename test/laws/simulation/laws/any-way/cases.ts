@@ -131,8 +131,8 @@ function anyExtras(dice: Dice, { kind, rows, rules }: Case, hasOddCents: boolean
         ...(!dice.oneIn(3) && { rows: rows.map((row) => ({ ...row, amount: rows[0]!.amount })) }),
       };
     case 'MACHINE':
-      // A tariff passes a bill on to the cent only if an hour's tax is whole cents.
-      return { taxRate: hasOddCents ? '0' : anyTaxRate(dice) };
+      // Without a rate of its own, a tariff passes a bill on to the cent only if an hour's tax is whole cents.
+      return { taxRate: hasOddCents && !rules.salesTax ? '0' : anyTaxRate(dice) };
   }
 }
 

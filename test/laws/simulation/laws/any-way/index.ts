@@ -9,6 +9,7 @@ import { requireHledgerAgrees } from './journal';
 import { requireNoTrust } from './no-trust';
 import { readOutcome, type Outcome } from './outcome';
 import { anyOverrun, requireSameWhoeverBears } from './overrun';
+import { requireSameOnOwnMachine } from './own-machine';
 import { beginCase, finishCase, listWays, playCase } from './playing';
 import { withoutRounding } from './rounding';
 
@@ -31,6 +32,7 @@ export const anyWay: Law = {
     const papers = chooseCase(played);
     await requireSameByEachWay(papers);
     if (!papers.bills.endsWith('written off')) await requireNoTrust(papers);
+    if (papers.kind === 'MACHINE') await requireSameOnOwnMachine(papers);
     if (papers.kind === 'CAMPAIGN') await requireSameWhoeverBears(papers, anyOverrun(new Dice(played.history.seed)));
   },
 };

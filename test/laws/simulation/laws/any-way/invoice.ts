@@ -1,7 +1,7 @@
 // The invoice of a case, as the supplier would print it.
 import { groupBy, sumBy } from 'es-toolkit';
 import { Decimal } from '@jointly/kernel';
-import { sumValue, toMoney, type Case } from './cases';
+import { sumValue, toMoney, toPrice, type Case } from './cases';
 
 const calculateTax = (minor: number, rate: string): number => new Decimal(minor).times(rate).round().toNumber();
 
@@ -28,4 +28,17 @@ export function sumTax(papers: Case): number {
 
 export const sumInvoice = (papers: Case): number => sumNet(listInvoiceLines(papers)) + sumTax(papers);
 
-export const priceWithTax = ({ unitPrice, taxRate }: Case): number => unitPrice + calculateTax(unitPrice, taxRate);
+/** A registered association adds tax to its tariff, and gets the supplier's back. Any other passes that on in its price. */
+export function describeHire(papers: Case) {
+  const { unitPrice, priceAlone, taxRate, rules } = papers;
+  const rate = toPrice(priceAlone);
+  const amount = toMoney(sumInvoice(papers));
+  if (rules.salesTax)
+    return {
+      tariff: { member: toPrice(unitPrice), taxRate },
+      hireRate: { rate },
+      cost: { amount, reclaimedTax: toMoney(sumTax(papers)) },
+    };
+  const member = toPrice(unitPrice + calculateTax(unitPrice, taxRate));
+  return { tariff: { member }, hireRate: { rate, includedTaxRate: taxRate }, cost: { amount } };
+}

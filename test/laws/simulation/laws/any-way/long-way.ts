@@ -11,7 +11,7 @@ import { purchaseOf } from '../../moves/purchase-settling';
 import { receipt } from '../../moves/record-statements';
 import { created, type Play } from '../../play';
 import { sumQuantities, toMoney, toPrice, type Case, type Way } from './cases';
-import { listFreight, listInvoiceLines, sumInvoice, sumTax, priceWithTax } from './invoice';
+import { listFreight, listInvoiceLines, sumInvoice, sumTax, describeHire } from './invoice';
 import { grade, listSaleCosts, openPurchase, openSale, orderAtQuotedMaximum } from './presets';
 
 const quoted = (play: Play) => ({ source: 'The shop', quotedAt: play.now, evidence: receipt });
@@ -108,11 +108,10 @@ function setUpMachine(play: Play, papers: Case): string {
   play.officer(domain.AgreeOnSharing, { actionId: assetId, reserves: [], rest: 'USE' });
   play.officer(domain.RecordAcquisition, { ...onPaper, price: toMoney(0), salvage: toMoney(0), lifeYears: 10 });
   play.officer(domain.CommissionAsset, { assetId, reading: readMeter(play) });
-  play.officer(domain.SetTariff, { assetId, ...hourlyTariff, member: toPrice(priceWithTax(papers)) });
-  const hire = { rate: toPrice(papers.priceAlone), includedTaxRate: papers.taxRate };
-  play.officer(domain.DeclareHireBaseline, { assetId, basis: 'HIRE_RATE', per: 'HOUR', ...hire, ...quoted(play) });
-  const amount = toMoney(sumInvoice(papers));
-  play.officer(domain.RecordAssetCost, { ...onPaper, category: 'MAINTENANCE', variable: false, amount });
+  const { tariff, hireRate, cost } = describeHire(papers);
+  play.officer(domain.SetTariff, { assetId, ...hourlyTariff, ...tariff });
+  play.officer(domain.DeclareHireBaseline, { assetId, basis: 'HIRE_RATE', per: 'HOUR', ...hireRate, ...quoted(play) });
+  play.officer(domain.RecordAssetCost, { ...onPaper, category: 'MAINTENANCE', variable: false, ...cost });
   return assetId;
 }
 

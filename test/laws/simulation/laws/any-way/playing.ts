@@ -13,7 +13,7 @@ import { asRound } from './as-round';
 import { afterRebate, findDay, sumValue, toMoney, type Case, type Player, type Way } from './cases';
 import { longWay } from './long-way';
 import { giveRebate } from './rebate';
-import { shortMachine } from './short-machine';
+import { byPieces, shortMachine } from './short-machine';
 import { shortPurchase } from './short-purchase';
 import { shortSale } from './short-sale';
 import { hasEqualShares, shortFair } from './short-fair';
@@ -36,7 +36,9 @@ export function listWays({
     'as a round': asRound,
     ...(!secondArticle && { 'step by step': longWay, 'at a known price': shortPurchase }),
     // On the long way somebody witnesses each use. Here its payment or the logbook does.
-    'with a machine that is set up at once': shortMachine({ hasLogbook: bills !== 'paid' }),
+    'with a machine that is set up at once': shortMachine({ isBooked: true, hasLogbook: bills !== 'paid' }),
+    'from a logbook': shortMachine({ isBooked: false, hasLogbook: true }),
+    'by the number of pieces': byPieces,
     'as a sale to a known buyer': shortSale,
     ...(hasEqualShares(rows) && { 'as a fair with equal shares': shortFair }),
     ...(!isCreditedNextYear && { 'as a billed record': asRecord }),

@@ -1,6 +1,6 @@
 // What the results say that a member paid agrees with its account and its invoices.
 import { clamp, sumBy } from 'es-toolkit';
-import { fundingStream, type Funding, type FundingHistory } from '@jointly/domain';
+import { calculateNetHire, fundingStream, type Funding, type FundingHistory } from '@jointly/domain';
 import { testAssociation } from '@jointly/domain/testing';
 import { sumAmounts, type ActionRef } from '@jointly/kernel';
 import { sumChargedItems, sumPayable } from '../../books';
@@ -59,7 +59,11 @@ function checkPaid(pocket: MemberPocket): void {
   const { name, counts, lines, debts, uninvoiced, prepaid, forgivenPrepayment, paidOutside } = pocket;
   const { costTogether, incomeTogether, uncompared } = addUpResultLines(lines.filter((line) => !isStake(line)));
   const bills = debts.filter((debt) => !isStake(debt) && !isRent(debt));
-  const toCome = sumBy(uninvoiced, ({ amount, replaces }) => amount.minor - (replaces?.amount.minor ?? 0));
+  // Tax counts once it is on an invoice.
+  const toCome = sumBy(
+    uninvoiced,
+    (use) => calculateNetHire(use) - (use.replaces ? calculateNetHire(use.replaces) : 0),
+  );
   const paid = counts ? sumPayable(bills) + paidOutside + toCome - (prepaid - forgivenPrepayment) : 0;
   requireSame(`The costs of ${name}`, { paid: costTogether.minor - incomeTogether.minor + uncompared.minor }, { paid });
 }

@@ -97,13 +97,17 @@ function readUses({ play, action, member, events }: MemberPocket): Paper[] {
   const estimatedIds = events.filter(({ data }) => data['isEstimate']).map(({ data }) => data['baselineId']);
   const findTaxRate = (baselineId?: string) =>
     Number(events.find(({ data }) => data['baselineId'] === baselineId)?.data['includedTaxRate'] ?? 0);
-  return uniqBy(bills.toReversed(), ({ bookingId }) => bookingId).flatMap(({ bookingId: part, amount, baselines }) => {
-    const rates = baselines.filter(({ basis }) => basis === 'HIRE_RATE').map(({ cost }) => cost.minor);
-    const isEstimate = baselines.some(({ baselineId }) => estimatedIds.includes(baselineId));
-    const billPart = invoiceIds.get(part) ?? part;
-    const net = amount.minor / (1 + findTaxRate(baselines[0]?.baselineId));
-    return rates.length === 0 ? [] : { part, billPart, isEstimate, bill: amount.minor, alone: Math.min(...rates), net };
-  });
+  return uniqBy(bills.toReversed(), ({ bookingId }) => bookingId).flatMap(
+    ({ bookingId: part, amount, tax, baselines }) => {
+      const rates = baselines.filter(({ basis }) => basis === 'HIRE_RATE').map(({ cost }) => cost.minor);
+      const isEstimate = baselines.some(({ baselineId }) => estimatedIds.includes(baselineId));
+      const billPart = invoiceIds.get(part) ?? part;
+      const net = (amount.minor - (tax?.minor ?? 0)) / (1 + findTaxRate(baselines[0]?.baselineId));
+      return rates.length === 0
+        ? []
+        : { part, billPart, isEstimate, bill: amount.minor, alone: Math.min(...rates), net };
+    },
+  );
 }
 
 export const paperReaders: Partial<Record<string, (pocket: MemberPocket) => Paper[]>> = {
