@@ -53,6 +53,8 @@ function calculateValueGivenUp(posting: Posting, items: Items): number {
   if (kind !== 'TRANSFER') return Math.max(0, sumCredited(posting, partyAccounts) + sumMoneyPaidOut(posting));
   // A transfer by hand between the reserve and the losses, and the rest of an opening list, lose nothing.
   if (!action || action.kind === 'openingList') return 0;
+  // Nor does the tax that is taken out of a machine's income or costs.
+  if (action.kind === 'sharedAsset' && posting.against === 'tax') return 0;
   return Math.max(0, -sumCredited(posting, lossAccounts));
 }
 

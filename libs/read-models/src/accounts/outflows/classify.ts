@@ -92,6 +92,8 @@ function classifyTransfer(posting: Posting): Leaving | undefined {
   if (action.kind === openingKind) return undoes ? listWithoutAmounts('OPENING') : undefined;
   // A record's turnover has an income that equals its cost.
   if (action.kind === 'recordedAction' && posting.to === 'cost') return undefined;
+  // The tax in a machine's bills and costs never was the book's own.
+  if (action.kind === 'sharedAsset' && posting.against === 'tax') return undefined;
   const takenFromReserve = Math.max(0, sumNetDebit(posting, reserveAccounts));
   const givenUp = sumNetDebit(posting, lossAndCostAccounts) + takenFromReserve;
   const isOfAsset = lines.some(({ account }) => account.startsWith('asset:'));
