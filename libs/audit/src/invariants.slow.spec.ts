@@ -127,7 +127,7 @@ const tampered: Readonly<Record<string, readonly [story: readonly Entry[], type:
     'ContributionPledged',
     data(() => ({ amount: etb(1) })),
   ],
-  'only one enterprise has an asset at a time': [
+  'no more pieces of an asset are booked or out than exist': [
     use,
     'BookingRequested',
     data(() => ({ start: january(12, '09:00') })),

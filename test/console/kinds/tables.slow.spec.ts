@@ -1,10 +1,10 @@
-import { proposals, verdict } from '../../support/harness/client';
+import { moveClock, proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
-import { hourly, pressInService } from '../../support/scenes/workshop';
+import { hourly, local, pressInService } from '../../support/scenes/workshop';
 import { signIn, type Page } from '../driver';
-import { follow, openedForm, shows, submit } from './mending';
+import { follow, openedForm, openInRow, shows, submit } from './mending';
 
 test('Members book some of 20 tables, and pay tax on them', async () => {
   const server = await SpawnedServer.here();
@@ -51,7 +51,23 @@ test('Members book some of 20 tables, and pay tax on them', async () => {
     expect(await book(third!, 4)).toBe('');
     await first!.goto(address);
     await follow(first!, 'Change the number', first!.locator('tr', { hasText: 'Confirmed' }));
+    expect(await submit(first!, { 'How many': '13' })).toContain('Only 12 are left');
     expect(await submit(first!, { 'How many': '8' })).toBe('');
     await shows(third!, address, 'Held');
+  });
+
+  await step('a corrected price says beforehand what a member pays less, with tax', async () => {
+    await moveClock(server, '2026-01-06T16:00:00.000Z');
+    const times = { startsAt: local(6, '08:00'), endsAt: local(6, '09:00') };
+    await coordinator.does('recordPastUse', {
+      assetId,
+      enterpriseId: village.members[0]!.enterpriseId,
+      ...times,
+      pieces: 2,
+    });
+    const [officer] = await signIn(server, village, [coordinator]);
+    await officer.goto(`${address}/settings`);
+    await openInRow(officer, 'Members pay', 'Correct');
+    expect(await submit(officer, { 'Price for members': '45' })).toMatch(/12\.00 ETB less/);
   });
 });

@@ -182,7 +182,7 @@ const SetUpAcquisitionInput: Fields = [
   { name: 'salvage', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
   { name: 'supplierId', type: 'ID' },
 ];
-const HireUnit = ['HOUR', 'METER'];
+const HireUnit = ['BOOKING', 'HOUR', 'METER'];
 const SetUpHireRateInput: Fields = [
   { name: 'includedTaxRate', type: 'Decimal', isShare: true },
   { name: 'per', type: 'HireUnit', isRequired: true, codes: HireUnit },
@@ -583,6 +583,7 @@ const PhoneOrderRowInput: Fields = [
   { name: 'isWithdrawal', type: 'Boolean' },
   { name: 'lines', type: 'BasketLineInput', isList: true, fields: BasketLineInput },
   { name: 'maximumLandedUnitPrice', type: 'UnitPriceInput', fields: UnitPriceInput },
+  { name: 'pieces', type: 'Int' },
   { name: 'promised', type: 'PromisedGradeInput', isList: true, fields: PromisedGradeInput },
   { name: 'quantity', type: 'QuantityInput', fields: QuantityInput },
   { name: 'start', type: 'DateTime' },

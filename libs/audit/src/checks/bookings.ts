@@ -1,7 +1,7 @@
 import {
   blocksWithin,
   countNeededPieces,
-  leaveTooFew,
+  areTooFewLeft,
   piecesOf,
   wasHeldByOthers,
   type Asset,
@@ -28,10 +28,10 @@ function calendarFaults(asset: Asset, booking: Booking, type: string): string[] 
   // A booking may overlap with a downtime in two cases. The booking's own enterprise reported the downtime, so the
   // booking stayed, and a part of it is released later. Or the asset broke down while it was in use.
   const mayOverlapDowntime = type === 'BookingReleased' || Boolean(booking.usage);
-  const others = blocksWithin(asset.calendar, booking.pieces ? ownBlock : booking).filter(
+  const others = blocksWithin(asset.calendar, ownBlock).filter(
     (block) => block.id !== booking.bookingId && (block.of !== 'DOWNTIME' || !mayOverlapDowntime),
   );
-  if (!leaveTooFew(asset, ownBlock, others)) return [];
+  if (!areTooFewLeft(asset, ownBlock, others)) return [];
   return [others.length > 0 ? `it overlaps with ${idsOf(others).join(' and ')}` : 'it takes more pieces than exist'];
 }
 

@@ -39,7 +39,7 @@ export const invariants = (): readonly (readonly [rule: string, findFaults: Inva
   ],
   ['a round’s invoices follow from its baskets, and add up to what the supplier gets', billedAsOrdered()],
   ['a fair has equal pledges, and goes ahead only with enough members', sharesFairEqually],
-  ['only one enterprise has an asset at a time', bookings],
+  ['no more pieces of an asset are booked or out than exist', bookings],
   ['what a meter counted is billed only once', billedOnce()],
   ['what a member handed over is sold only once, across all joint sales', soldOnce()],
   ['nobody votes twice', votesOnce],

@@ -5,6 +5,7 @@ import {
   accept,
   daysAfter,
   described,
+  ifSet,
   inputRefusal,
   moneySchema,
   optional,
@@ -21,7 +22,7 @@ import { withAssociation } from '../framework/lookups';
 import { idSchema, type FieldValues, optionalFlag } from '../framework/schemas';
 import { systemOnly } from '../framework/system-only';
 import { billedAmounts, buildDecisionContent, type TaxedAction } from './decision-lines';
-import { ofMember, type InvoiceBookEvent } from './events';
+import { incomeField, ofMember, type InvoiceBookEvent } from './events';
 import { buildNumberingEvent, withLog, numbersCommand, type InvoiceNumbers, type LogLookups } from './numbers';
 
 export const invoiceRefusals = {
@@ -74,14 +75,26 @@ type DecisionLookups = AssociationLookups & LogLookups & { readonly action: Stre
 export const InvoiceDecision = numbersCommand({
   type: 'InvoiceDecision',
   description: 'The system issues a credit note for what a decision on a dispute takes off a bill, or the opposite.',
-  fields: { ...ofMember, itemId: idSchema, undoes: idSchema, amount: moneySchema, lowersIncrease: optionalFlag() },
+  fields: {
+    ...ofMember,
+    itemId: idSchema,
+    undoes: idSchema,
+    amount: moneySchema,
+    lowersIncrease: optionalFlag(),
+    isOnlyIfTaxed: optionalFlag(),
+    ...incomeField,
+  },
   lookups: (command) => ({
     ...withAssociation(command),
     ...withLog(command),
     action: streamId(command.data.action.kind, command.association, command.data.action.id),
   }),
   rules: [systemOnly],
-  decide: ({ data: { amount: total, lowersIncrease, ...data }, now }, numbers, known: DecisionLookups) => {
+  decide: (
+    { data: { amount: total, lowersIncrease, isOnlyIfTaxed, income, ...data }, now },
+    numbers,
+    known: DecisionLookups,
+  ) => {
     const billingId = partId('billing', data.itemId, data.enterpriseId);
     // A prepayment has no invoice yet. Its later invoice will ignore the decision, so the decision needs a document.
     const hasInvoices = numbers.actions.has(data.action.id) || isPrepayment(data.undoes);
@@ -91,6 +104,8 @@ export const InvoiceDecision = numbersCommand({
     // With `lowersIncrease`, the dispute was only about a later increase of the bill, whose own rates then apply.
     const amountsByTaxRate =
       numbers.decisions.get(data.undoes) ?? billedAmounts(known.action.state, data, rules, lowersIncrease);
+    const isTaxed = amountsByTaxRate.some(({ taxRate }) => taxRate !== undefined);
+    if (isOnlyIfTaxed && amountsByTaxRate.length === 0) return accept();
     const dueAt = total.minor > 0 ? daysAfter(now, rules.paymentDueDays) : now;
     const memberInvoice = {
       billingId,
@@ -100,7 +115,7 @@ export const InvoiceDecision = numbersCommand({
       total,
     };
     return accept<InvoiceBookEvent>(
-      { type: 'DecisionInvoiced', data: { ...data, memberInvoice } },
+      { type: 'DecisionInvoiced', data: { ...data, ...(isTaxed && ifSet({ income })), memberInvoice } },
       buildNumberingEvent({ action: data.action, billingId, count: 1 }, numbers, known),
     );
   },

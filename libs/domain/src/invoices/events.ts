@@ -1,7 +1,7 @@
 // What happens in the stream of a book's invoice numbers.
 import { defineEvent, described, optional, type EventOf } from '@jointly/kernel';
 import { wholeActionSchema } from '../accounts/events';
-import { enterpriseIdSchema, idSchema, positiveIntegerSchema } from '../framework/schemas';
+import { enterpriseIdSchema, idSchema, oneOfSchema, positiveIntegerSchema } from '../framework/schemas';
 import { memberInvoiceSchema } from './content';
 
 export const billingFields = {
@@ -35,6 +35,13 @@ export const SaleInvoiceReplaced = defineEvent(
   { action: wholeActionSchema, buyerId: idSchema, invoiceId: idSchema, billingId: idSchema },
 );
 
+export const incomeField = {
+  income: optional(
+    oneOfSchema(['use', 'income']),
+    'The account of a machine’s income that the change was booked to, if it was no loss.',
+  ),
+};
+
 export const DecisionInvoiced = defineEvent(
   'DecisionInvoiced',
   'A member got a credit note or an invoice for what the decision on a dispute changed on its account.',
@@ -42,6 +49,7 @@ export const DecisionInvoiced = defineEvent(
     ...ofMember,
     itemId: described(idSchema, 'The change on the account.'),
     undoes: described(idSchema, 'The item that it reduced.'),
+    ...incomeField,
     memberInvoice: memberInvoiceSchema,
   },
 );

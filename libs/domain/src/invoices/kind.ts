@@ -2,7 +2,7 @@
 import type { Static } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import { Map, Set } from 'immutable';
-import { money, parseStreamId, type Aggregate, type RecordedEvent } from '@jointly/kernel';
+import { ifSet, money, negateMoney, parseStreamId, type Aggregate, type RecordedEvent } from '@jointly/kernel';
 import type { AccountEvent } from '../accounts/events';
 import { postTransfer } from '../accounts/settlement/postings';
 import type { Posting } from '../accounts/state/account';
@@ -58,27 +58,40 @@ function numberBilling(event: RecordedEvent): Reaction[] {
  * Builds the command that issues a credit note or an invoice, if the decision on a dispute made this posting. So a
  * member's documents always add up to what the member owes.
  */
-function invoiceDecision({ party, action, itemId, undoes, amount, byDispute, lowersIncrease }: Posting): Reaction[] {
+function invoiceDecision(posting: Posting): Reaction[] {
+  const { party, action, itemId, undoes, amount, byDispute, lowersIncrease } = posting;
   const isChangeByDecision = byDispute && undoes !== undefined;
   if (!isChangeByDecision || !action || amount.minor === 0) return [];
   if (!billingCategories.includes(action.kind)) return [];
-  // Of an asset's charges, only the monthly ones have an invoice.
-  const isMonthlyCharge = action.part?.startsWith('billing') === true;
-  if (action.kind === 'sharedAsset' && !isMonthlyCharge) return [];
   const data = { action: { kind: action.kind, id: action.id }, enterpriseId: party.id, itemId, undoes, amount };
-  return [{ type: InvoiceDecision.type, data: { ...data, ...(lowersIncrease && { lowersIncrease }) } }];
+  return [
+    {
+      type: InvoiceDecision.type,
+      data: { ...data, ...(lowersIncrease && { lowersIncrease }), ...describeHireCharge(posting) },
+    },
+  ];
+}
+
+/** Of an asset's charges, only the monthly ones and those with tax have an invoice. They can be its income. */
+function describeHireCharge({ action, lines }: Posting) {
+  if (action?.kind !== 'sharedAsset') return {};
+  const income = ['use', 'income'].find((name) => lines.some(({ account }) => account.startsWith(`${name}:`)));
+  return { ...ifSet({ income }), ...(!action.part?.startsWith('billing') && { isOnlyIfTaxed: true }) };
 }
 
 /**
  * Moves the tax in a decision's credit note from the ledger account `loss` to `tax`. The whole reduction was booked as
- * a loss, but the part that is tax only lowers what the association owes the tax office.
+ * a loss, or off a machine's `income`, but the part that is tax only lowers what the association owes the tax office.
  */
 function bookTaxOfDecision(document: Static<typeof DecisionInvoiced.schema>): Reaction[] {
-  const { action, memberInvoice } = document;
+  const { action, income, memberInvoice } = document;
   const taxTotal = sumBy(memberInvoice.taxes, ({ tax }) => tax);
   // Subtracting from zero avoids -0.
   const amount = money(0 - taxTotal, memberInvoice.total.currency);
-  return postTransfer({ itemId: nameTaxTransfer(document), action, amount, against: 'loss', to: 'tax' });
+  const transfer = { itemId: nameTaxTransfer(document), action };
+  // A machine's income counts towards its surplus only in `to`.
+  if (income) return postTransfer({ ...transfer, amount: negateMoney(amount), against: 'tax', to: income });
+  return postTransfer({ ...transfer, amount, against: 'loss', to: 'tax' });
 }
 
 const events = [

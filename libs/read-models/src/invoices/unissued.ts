@@ -50,7 +50,9 @@ function findOrigin(bill: Bill, event: Recorded<InvoiceBookEvent>, tables: Invoi
   const { category: actionKind, id: actionId } = parseStreamId(event.stream);
   const itemIdPrefix = actionKind === 'orderRound' ? 'item' : 'charge';
   const isForBuyer = actionKind === 'jointSale';
-  const itemId = isForBuyer ? billingId : partId(itemIdPrefix, billingId, enterpriseId);
+  // A use of a machine that is charged by itself names its item.
+  const chargeOfUse = actionKind === 'sharedAsset' ? (event.data as { chargeId?: string }).chargeId : undefined;
+  const itemId = chargeOfUse ?? (isForBuyer ? billingId : partId(itemIdPrefix, billingId, enterpriseId));
   const isLeftToPay = total.minor > (prepaid?.minor ?? 0);
   const paymentFields = isLeftToPay && { paymentReference: makePaymentReference(itemId) };
   return {

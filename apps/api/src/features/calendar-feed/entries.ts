@@ -18,11 +18,11 @@ function toFeedStatus(status: CalendarEntry['status']): FeedEvent['status'] {
 
 /** The entry for a booking that the reader may see. */
 export const bookingEntry = (
-  { id, status, changedAt, start, end }: Omit<CalendarEntry, 'enterpriseName'>,
+  { id, status, changedAt, start, end, pieces }: Omit<CalendarEntry, 'enterpriseName'>,
   summary: string,
 ): FeedEvent => ({
   id,
-  summary,
+  summary: pieces ? `${summary} (${pieces})` : summary,
   status: toFeedStatus(status),
   changedAt,
   start,
@@ -35,9 +35,16 @@ export const bookingEntry = (
  */
 export const takenEntry = (
   id: string,
-  { movedAt: changedAt, start, end }: Pick<CalendarEntry, 'movedAt' | 'start' | 'end'>,
+  { movedAt: changedAt, start, end, pieces }: Pick<CalendarEntry, 'movedAt' | 'start' | 'end' | 'pieces'>,
   t: Translate,
-): FeedEvent => ({ id, summary: t('calendar.taken'), status: 'CONFIRMED', changedAt, start, end });
+): FeedEvent => ({
+  id,
+  summary: t(pieces ? 'calendar.someTaken' : 'calendar.taken'),
+  status: 'CONFIRMED',
+  changedAt,
+  start,
+  end,
+});
 
 const hourInMs = 3_600_000;
 

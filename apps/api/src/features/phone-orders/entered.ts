@@ -42,6 +42,7 @@ export const phoneOrderShape = defineDocument(
     amount: nullable(moneySchema, 'For a pledge: the most that the member contributes.'),
     start: nullable(instantSchema, 'For a booking: when it begins.'),
     end: nullable(instantSchema, 'For a booking: when it ends.'),
+    pieces: nullable(Type.Integer(), 'For a booking: how many pieces it takes. Null for one.'),
   },
 );
 
@@ -57,6 +58,7 @@ interface Said {
   readonly amount?: Money;
   readonly start?: Instant;
   readonly end?: Instant;
+  readonly pieces?: number;
 }
 
 /** `since` is the number of the proposal's event. That event has the order in `said`, or else as its own fields. */
@@ -89,6 +91,6 @@ async function listLines(said: Said, actionId: string, models: ReadModels): Prom
 export async function readPhoneOrder(proposal: ProposalDocument, models: ReadModels) {
   const { id: proposalId, enterpriseId, subjectId } = proposal;
   const said = readSaid(proposal, models);
-  const { amount = null, start = null, end = null } = said;
-  return { proposalId, enterpriseId, amount, start, end, lines: await listLines(said, subjectId, models) };
+  const { amount = null, start = null, end = null, pieces = null } = said;
+  return { proposalId, enterpriseId, amount, start, end, pieces, lines: await listLines(said, subjectId, models) };
 }

@@ -8,6 +8,7 @@ import {
   unitPriceSchema,
   nonEmptyListSchema,
   objectSchema,
+  piecesSchema,
   PledgeByPhone,
   PromiseToSellByPhone,
 } from '@jointly/domain';
@@ -53,6 +54,7 @@ const rowSchema = named(
     ),
     start: optional(instantSchema, 'For a booking: when it begins.'),
     end: optional(instantSchema, 'For a booking: when it ends.'),
+    pieces: optional(piecesSchema, 'For a booking: how many pieces it takes. Absent for one.'),
     corrects: optional(idSchema, 'For a booking: the proposal of the waiting booking that it replaces.'),
     isWithdrawal: optional(
       Type.Boolean(),

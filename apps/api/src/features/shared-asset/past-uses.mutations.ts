@@ -4,7 +4,7 @@ import {
   assetRefusal,
   findConfirmedUse,
   newBookingId,
-  leaveTooFew,
+  areTooFewLeft,
   nonEmptyListSchema,
   objectSchema,
   overlap,
@@ -45,7 +45,7 @@ const toDemand = ({ startsAt: start, endsAt: end, pieces = 1 }: Row) => ({ start
 function clashesWithEarlier(asset: Asset, use: Row, earlierRows: readonly Row[]): boolean {
   const overlapping = earlierRows.filter((earlier) => overlap(toDemand(earlier), toDemand(use)));
   const repeatsMember = overlapping.some(({ enterpriseId }) => enterpriseId === use.enterpriseId);
-  return repeatsMember || leaveTooFew(asset, toDemand(use), overlapping.map(toDemand));
+  return repeatsMember || areTooFewLeft(asset, toDemand(use), overlapping.map(toDemand));
 }
 
 const sendUses: MutationHandler = async (work, { uses, ...asset }) => {

@@ -140,13 +140,16 @@ function Pledge({ sheet: { currency, fixedPledge }, path, order }: Props) {
   return <Input name={`${path}.amount`} currency={currency} value={order?.amount} hint={hint} {...figureProps} />;
 }
 
-function Booking({ path, order }: Props) {
+function Booking({ sheet, path, order }: Props) {
   const { t } = useVisit();
   return (
     <div class="inline">
       <Hidden values={{ [`${path}.corrects`]: order?.proposal?.status === 'OPEN' ? order.proposal.id : undefined }} />
       <Input name={`${path}.start`} label={t('phone.start')} value={order?.start} />
       <Input name={`${path}.end`} label={t('phone.end')} value={order?.end} />
+      {sheet.hasPieces && (
+        <Input name={`${path}.pieces`} label={t('change.field.pieces')} value={order?.pieces} inputMode="numeric" />
+      )}
     </div>
   );
 }

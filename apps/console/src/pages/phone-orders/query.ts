@@ -45,6 +45,7 @@ const document = graphql(`
             }
             start
             end
+            pieces
           }
         }
       }
@@ -65,6 +66,11 @@ const document = graphql(`
           unitPrice {
             amount
           }
+        }
+      }
+      ... on SharedAsset {
+        rules {
+          pieces
         }
       }
       ... on Campaign {
@@ -143,6 +149,7 @@ export async function loadSheet(visit: MemberVisit, id: string, kindInAddress: s
     currency: 'currency' in node ? node.currency : (visit.who.association?.currency ?? ''),
     salesTax: 'salesTax' in node ? node.salesTax : null,
     fixedPledge: 'fundings' in node && node.fundings.at(-1)?.fixedPledge,
+    hasPieces: node.__typename === 'SharedAsset' && (node.rules.pieces ?? 1) > 1,
     grades: node.__typename === 'JointSale' ? node.terms.grades : [],
     prices: ('orderPrices' in node && node.orderPrices) || [],
   };

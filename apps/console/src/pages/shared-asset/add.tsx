@@ -5,7 +5,7 @@ import type { PageContent } from '../../frame';
 import { isViewer, type MemberVisit } from '../../visit';
 import { Cluster, loadClusters } from '../../parts/pickers/clusters';
 import { KindFields, OwnerFields } from './details';
-import { buildHiddenRuleValues, PieceCountInput, RulesFields, usualRules } from './rules';
+import { buildHiddenRuleValues, RulesFields, usualRules } from './rules';
 import { loadSuppliersForOfficer } from './set-up';
 import { SetUpFields } from './set-up-fields';
 import { bookValue } from '../../parts/joint-actions/book';
@@ -66,7 +66,6 @@ export async function addMachine(visit: MemberVisit): Promise<PageContent> {
         suppliers={suppliers?.nodes}
         isOfConsortium={Boolean(book)}
       >
-        <PieceCountInput />
         <details open={Boolean(visit.refused)}>
           <summary>{t('equipment.setUp.meter')}</summary>
           <Stack>

@@ -78,9 +78,13 @@ export const requireFreePieces: Check = async (form, visit) => {
   const wanted = form.has('pieces') && !form.has('orWait') ? await readWantedBooking(form, visit) : undefined;
   const asset = wanted?.pieces ? (await visit.query(quoteDocument, wanted)).sharedAsset : undefined;
   if (asset?.quote.refusal?.code !== 'SLOT_TAKEN') return form;
-  const [slot] = asset.quote.nextFreeSlots;
+  // A booking that is changed keeps its own pieces, and its time.
+  const ownPieces = Number(readText(form, 'bookedPieces'));
+  const [slot] = ownPieces ? [] : asset.quote.nextFreeSlots;
+  const left = asset.quote.freePieces + ownPieces;
+  if (ownPieces && left >= Number(wanted?.pieces)) return form;
   const next = slot ? describeSlot({ ...visit, format: visit.format.inZone(asset.timeZone) }, slot) : 'none';
-  const values = { left: String(asset.quote.freePieces), wanted: String(wanted?.pieces), next };
+  const values = { left: String(left), wanted: String(wanted?.pieces), next };
   return { ...unclear('TOO_FEW_PIECES', values), path: 'pieces' };
 };
 

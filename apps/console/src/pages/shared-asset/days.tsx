@@ -194,7 +194,9 @@ function BookingForm({ asset, shownDays, firm, isOnPaper }: BookingProps) {
   const values = { assetId: asset.id, enterpriseId: firm.id, ...(isFull && { orWait: 'true' }) };
   const isConfirmedAtOnce = !isFull && !isOnPaper && asset.rules.approval !== 'REQUIRED';
   // Too few pieces may be left in a time that is not full.
-  const offersWaiting = hasPieces(asset) && !isFull && Boolean(visit.refused);
+  const offersWaiting = visit.refused?.form.has('orWait')
+    ? !isFull
+    : visit.refused?.reasons.some(({ code }) => code === 'TOO_FEW_PIECES');
   const done = isConfirmedAtOnce ? 'booked' : 'requested';
   return (
     <MenuForm

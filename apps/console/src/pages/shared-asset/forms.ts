@@ -26,7 +26,10 @@ export const sharedAssetForms = [
   defineForm('cancelMaintenance', { unguarded: 'takesStep' }),
   defineForm('cancelRun', { unguarded: 'takesStep' }),
   defineForm('changeAccessRules', { pathInAction: ['settings'] }),
-  defineForm('changeBooking', { questions: [askAboutLateRelease, askAboutPriceOvernight] }),
+  defineForm('changeBooking', {
+    checks: [requireFreePieces],
+    questions: [askAboutLateRelease, askAboutPriceOvernight],
+  }),
   defineForm('commissionAsset', {
     pathInAction: [],
     unguarded: 'takesStep',

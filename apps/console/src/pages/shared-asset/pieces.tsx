@@ -49,8 +49,16 @@ export function ChangePieces({
     <MenuForm
       title={t('equipment.pieces.change')}
       mutation="changeBooking"
-      values={{ bookingId, start, end, purpose: purpose ?? undefined, change: 'pieces' }}
+      values={{
+        bookingId,
+        start,
+        end,
+        purpose: purpose ?? undefined,
+        change: 'pieces',
+        bookedPieces: String(pieces ?? 1),
+      }}
       submit={t('common.save')}
+      done={t(isOnPaper ? 'equipment.booking.moveEntered' : 'equipment.pieces.saved')}
     >
       <PiecesInput asset={asset} value={pieces ?? 1} />
       {asset.rules.approval === 'REQUIRED' && <small>{t('equipment.pieces.moreNeedApproval')}</small>}

@@ -35,7 +35,7 @@ function withUsualValues(typedForm: FormData): FormData {
     form.set('tariff.nonMember.amount', readText(form, 'tariff.member.amount'));
   if (form.get(originField) === 'true') form.delete('acquisition.supplierId');
   if (!isFilled(form, 'hireRate.rate.amount')) form.delete('hireRate.includedTaxRate.percent');
-  form.set('hireRate.per', form.get('tariff.basis') === 'METER' ? 'METER' : 'HOUR');
+  form.set('hireRate.per', readText(form, 'tariff.basis') || 'HOUR');
   return form;
 }
 
@@ -52,9 +52,9 @@ const completeSetUp: Check = (form) => {
 
 export const setUpChecks = [citeEarlierPaper, citingEarlierPaper('comparisonEvidence'), completeSetUp];
 
-/** Asks if the hire rate is far above the tariff. A price by the booking can't be compared with it. */
+/** Asks if the hire rate is far above the tariff. */
 export const askAboutSetUpPrices: Ask = (form, visit) => {
-  if (form.get('tariff.basis') === 'BOOKING' || form.get(originField) === 'plan') return [];
+  if (form.get(originField) === 'plan') return [];
   const prices = {
     alone: [readPrice(form, visit, 'hireRate.rate')],
     together: [readPrice(form, visit, 'tariff.member')],

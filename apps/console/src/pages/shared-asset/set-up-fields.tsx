@@ -7,6 +7,7 @@ import { Condition, FieldRow, FoldedFields, Input, Stack, type WithChildren } fr
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { CreditorField, type Suppliers } from '../../parts/funding/creditor';
 import { useVisit } from '../../visit';
+import { PieceCountInput } from './rules';
 import { fees, TaxRateInput } from './tariff';
 
 type Paper = ComponentProps<typeof EarlierPaper>['of'];
@@ -134,6 +135,7 @@ export function SetUpFields({
         title={t(name ? 'equipment.setUp.rare' : 'equipment.setUp.more')}
         isOpen={Boolean(draft?.values.has('acquisition.price'))}
       >
+        {name && <PieceCountInput />}
         {unlessPlanned(<RareValues {...props} />)}
         {children}
       </FoldedFields>

@@ -128,14 +128,11 @@ interface BasisProps extends AssetProps {
 
 /**
  * Asks whether a price is per hour, per unit of the meter, or per booking. The field is named `basis` in a tariff, and
- * `per` in the price of hiring elsewhere. Only a tariff can charge per booking.
+ * `per` in the price of hiring elsewhere.
  */
 export function BasisInput({ name, asset: { meterUnit, tariffs }, value }: BasisProps) {
   const { t } = useVisit();
-  const isForTariff = name === 'basis';
-  const bases: Per[] = ['HOUR'];
-  if (meterUnit) bases.push('METER');
-  if (isForTariff) bases.push('BOOKING');
+  const bases: Per[] = meterUnit ? ['HOUR', 'METER', 'BOOKING'] : ['HOUR', 'BOOKING'];
   const options = bases.map((id) => ({ id, name: t(`equipment.per.${id}`, { unit: meterUnit ?? '' }) }));
   return (
     <Input

@@ -10,6 +10,7 @@ export const isMachineSetUp = (changes: readonly Change[]): boolean =>
 
 /** The beginnings of the fields' names, in the order in which they are shown. Any other field follows them. */
 const order = [
+  'pieces',
   'tariff.member',
   'tariff.nonMember',
   'tariff.',
@@ -42,7 +43,8 @@ function withUnit(visit: Visit, change: Change, changes: readonly Change[]): Cha
   const per = basis && visit.t.optional(`equipment.per.${basis}`, { unit: readValue(changes, 'meterUnit') });
   const [price] = change.after;
   if (!per || !price) return change;
-  const text = `${valueInWords(visit, price)} ${per}`;
+  const rate = `${valueInWords(visit, price)} ${per}`;
+  const text = Number(readValue(changes, 'pieces')) > 1 ? visit.t('equipment.pieces.forEach', { rate }) : rate;
   return { ...change, after: [{ ...price, type: 'TEXT', text, money: null, unitPrice: null }] };
 }
 

@@ -19,6 +19,7 @@ interface Order {
   readonly amount?: Money | null | undefined;
   readonly start?: string | null | undefined;
   readonly end?: string | null | undefined;
+  readonly pieces?: number | null | undefined;
 }
 
 function describeLine(visit: Visit, line: Line): string {
@@ -35,9 +36,10 @@ function describeLine(visit: Visit, line: Line): string {
 }
 
 /** Writes what a member said by phone, for pages and messages. */
-export function describePhoneOrder(visit: Visit, { lines, amount, start, end }: Order): string {
+export function describePhoneOrder(visit: Visit, { lines, amount, start, end, pieces }: Order): string {
   const { t, format } = visit;
-  if (start && end) return `${format.dayAndTime(start)} – ${format.dayAndTime(end)}`;
+  const count = pieces ? t('equipment.pieces.count', { pieces }) : undefined;
+  if (start && end) return joinWithCommas(`${format.dayAndTime(start)} – ${format.dayAndTime(end)}`, count);
   if (amount) return format.money(amount);
   return lines.map((line) => describeLine(visit, line)).join('; ') || t('round.answer.EMPTY');
 }

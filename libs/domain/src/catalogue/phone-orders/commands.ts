@@ -15,6 +15,7 @@ import type { Sale } from '../../kinds/joint-sale/state';
 import { RequestBooking } from '../../kinds/shared-asset/commands';
 import { isCommissioned, isShared } from '../../kinds/shared-asset/rules/asset';
 import type { Asset } from '../../kinds/shared-asset/state/asset';
+import { piecesOf } from '../../kinds/shared-asset/state/pieces';
 import { byPhone } from './by-phone';
 
 function takesCommitments({ status, award, thresholdMet, confirmation }: Purchase) {
@@ -65,7 +66,7 @@ export const WithdrawPledgeByPhone = byPhone<FundingHistory>(WithdrawPledge, {
 const bookingFields = ['enterpriseId', 'start', 'end'] as const;
 
 export const RequestBookingByPhone = byPhone<Asset>(RequestBooking, {
-  fields: ['assetId', ...bookingFields],
+  fields: ['assetId', 'pieces', ...bookingFields],
   moreFields: { corrects: optional(idSchema, 'The waiting booking that this one replaces.') },
   allowsSeveral: true,
   isOpen: (asset, command, known) => isShared(asset, command, known) ?? isCommissioned(asset, command, known),
@@ -73,6 +74,7 @@ export const RequestBookingByPhone = byPhone<Asset>(RequestBooking, {
     bookings.some(
       (booking) =>
         ['REQUESTED', 'CONFIRMED'].includes(booking.status) &&
+        piecesOf(booking) === (input['pieces'] ?? 1) &&
         bookingFields.every((field) => booking[field] === input[field]),
     ),
 });

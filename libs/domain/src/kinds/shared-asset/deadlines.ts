@@ -1,8 +1,8 @@
 // What happens to a shared asset, such as a machine that members book, at fixed times and without a command. Requests
 // lapse, returns become overdue, and maintenance falls due. A deadline's name is its kind and an id, such as
 // `overdue:<bookingId>`.
-import { minBy } from 'es-toolkit';
-import { daysAfter, orThrow, type Deadline, type Instant } from '@jointly/kernel';
+import { minBy, once } from 'es-toolkit';
+import { daysAfter, orThrow, type Deadline, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { requireExisting } from '../../framework/existing';
 import { bookingFeeEvents, billEvents } from './rules/billing';
@@ -17,9 +17,9 @@ import { nextFreeSlots } from './rules/free-times';
 import type { Asset, Booking, SharedAssetState } from './state/asset';
 import { upkeepDeadlines, maintenanceDueEvents } from './rules/upkeep';
 import { bookingIds, firstDay, minutesOf } from './state/bookings';
-import { holdTooMany, listUsesInHand, listUsesInTheWay } from './state/pieces';
+import { areTooManyOut, hasPieces, listUsesInHand, listUsesInTheWay } from './state/pieces';
 import { findContinuation, findUseToContinue } from './rules/extension';
-import { invoiceDue, invoiceEvent } from './rules/monthly-invoice';
+import { invoiceDue, invoiceEvent } from './rules/invoices';
 import { requireUsage } from './state/usage';
 
 /** The next deadlines that change a shared asset without a command. */
@@ -43,15 +43,22 @@ function nextOnAgenda(asset: Asset): Deadline[] {
   const day = firstDay(agenda);
   if (day === undefined) return [];
   const bookingIdsOfDay = agenda.get(day) ?? [];
-  return [...bookingIdsOfDay].map((id) => buildBookingDeadline(asset, getOrThrow(bookings, id)));
+  // A day can have many bookings of pieces, and only an enterprise that has some can continue its use.
+  const listUsers = once(() => new Set(listUsesInHand(asset).map(({ enterpriseId }) => enterpriseId)));
+  const isInUseBy = (enterpriseId: EnterpriseId) => !hasPieces(asset) || listUsers().has(enterpriseId);
+  return [...bookingIdsOfDay].map((id) => buildBookingDeadline(asset, getOrThrow(bookings, id), isInUseBy));
 }
 
 /**
  * Builds a booking's next deadline. If the enterprise still has the asset from its previous booking, nobody waits for a
  * hand-over. The deadline is then the booking's start, at which the use goes on.
  */
-function buildBookingDeadline(asset: Asset, booking: Booking): Deadline {
-  const continuesUse = booking.cutOffPassed && findUseToContinue(asset, booking);
+function buildBookingDeadline(
+  asset: Asset,
+  booking: Booking,
+  isInUseBy: (enterpriseId: EnterpriseId) => boolean,
+): Deadline {
+  const continuesUse = booking.cutOffPassed && isInUseBy(booking.enterpriseId) && findUseToContinue(asset, booking);
   const due = continuesUse ? booking.start : orThrow(booking.dueAt, 'the deadline of a booking');
   return { name: `${nextDeadlineKind(booking)}:${booking.bookingId}`, due };
 }
@@ -140,7 +147,7 @@ function findLateUse(asset: Asset, booking: Booking, waitingPeriod: Slot): Booki
     .map(({ bookingId }) => bookingId);
   const rest = { ...asset, bookings: asset.bookings.deleteAll(overIds) };
   const inHand = listUsesInHand(rest);
-  const uses = holdTooMany(rest, booking, inHand) ? inHand : listUsesInTheWay(rest, booking, waitingPeriod);
+  const uses = areTooManyOut(rest, booking, inHand) ? inHand : listUsesInTheWay(rest, booking, waitingPeriod);
   const lateUses = uses.filter(({ usage }) => !usage?.isAsBooked);
   return minBy(lateUses, ({ bookingId }) => Date.parse(getOrThrow(asset.bookings, bookingId).end));
 }

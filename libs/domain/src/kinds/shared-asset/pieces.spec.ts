@@ -9,38 +9,11 @@ import {
   paper,
   price,
   tomorrow,
-  treasurer,
+  verifier,
 } from '../../testing';
-import type { AssetSetting } from '../../testing/asset-story';
 import * as commands from './commands';
-import type { AccessRules } from './events/schemas';
 import { listFreePieces } from './rules/free-times';
-
-const tables = (rules: Partial<AccessRules> = {}, setting: AssetSetting = {}) =>
-  new AssetStory({ members: 4, rules: { pieces: 20, ...rules }, tariff: { member: price('5') }, ...setting });
-
-/** Hours count from tomorrow's midnight. */
-const book = (story: AssetStory, member: number, pieces: number, [from, until] = [10, 12], more = {}) =>
-  story.book(member, tomorrow(from!), tomorrow(until!), { pieces, ...more });
-
-const asks = (story: AssetStory, member: number, pieces: number, [from, until] = [10, 12]) => {
-  const request = { enterpriseId: memberId(member), start: tomorrow(from!), end: tomorrow(until!), pieces };
-  return story.tries(commands.RequestBooking, request, delegateOf(memberId(member))).refusal;
-};
-
-const change = (story: AssetStory, bookingId: string, more: object) => {
-  const { start, end, enterpriseId } = story.booking(bookingId)!;
-  return story.tries(
-    commands.ChangeBooking,
-    { bookingId, enterpriseId, start, end, ...more },
-    delegateOf(enterpriseId),
-  );
-};
-
-const setNumber = ({ asset }: AssetStory, pieces: number) => ({
-  rulesVersion: asset.rulesVersion,
-  rules: { ...asset.rules, pieces },
-});
+import { asks, book, change, setNumber, tables } from './tables.fixture';
 
 describe('Of 20 tables', () => {
   it('one member books 12 and another 8, and a third is told when the next are free', () => {
@@ -111,8 +84,7 @@ describe('Each piece counts', () => {
       evidence: paper,
     } as const;
     const baselineId = idIn(story.does(commands.DeclareHireBaseline, quote), 'baselineId');
-    story.grant(treasurer, 'VERIFIER');
-    story.does(commands.VerifyHireBaseline, { baselineId }, treasurer);
+    story.does(commands.VerifyHireBaseline, { baselineId }, verifier);
     const bookingId = book(story, 1, 12);
     expect(story.booking(bookingId)?.expectedCharge?.minor).toBe(bill);
     story.handsOver(bookingId, tomorrow(10)).takesBack(bookingId, tomorrow(12));
@@ -127,6 +99,27 @@ describe('Each piece counts', () => {
     expect(story.at(tomorrow(13)).owes(memberId(1))).toBe(4 * 50_00 + 8 * 100_00);
   });
 
+  it('for a hire price by the booking', () => {
+    const story = tables();
+    const quote = {
+      basis: 'HIRE_RATE',
+      per: 'BOOKING',
+      rate: price('12'),
+      source: 'A firm',
+      quotedAt: story.world.now,
+      evidence: paper,
+    } as const;
+    story.does(
+      commands.VerifyHireBaseline,
+      { baselineId: idIn(story.does(commands.DeclareHireBaseline, quote), 'baselineId') },
+      verifier,
+    );
+    const bookingId = book(story, 1, 12);
+    story.handsOver(bookingId, tomorrow(10)).takesBack(bookingId, tomorrow(12));
+    story.does(commands.WithdrawUse, { ...story.naming(bookingId), reason: 'It never happened.' }, custodian);
+    expect(story.facts('saving').map(({ baselineCost }) => baselineCost)).toEqual([etb(144), etb(0)]);
+  });
+
   it('for the quota', () => {
     const story = tables({ quota: { period: 'DAY', minutes: 1200 } });
     book(story, 1, 6);
@@ -136,6 +129,15 @@ describe('Each piece counts', () => {
 });
 
 describe('The waiting list', () => {
+  it('never gets more than there are, after their number was lowered', () => {
+    const story = tables();
+    const bookingId = book(story, 1, 10);
+    const waitingId = book(story, 2, 15, [10, 12], { orWait: true });
+    story.does(commands.ChangeAccessRules, setNumber(story, 10));
+    story.does(commands.ReleaseBooking, story.naming(bookingId), delegateOf(memberId(1)));
+    expect(story.booking(waitingId)?.status).toBe('WAITLISTED');
+  });
+
   it('gets the pieces that are given back, in its order and as far as they go', () => {
     const story = tables();
     const bookingId = book(story, 1, 20);
@@ -197,48 +199,4 @@ describe('The number of pieces', () => {
       'meterUnit',
     );
   });
-});
-
-describe('If 12 tables come back late', () => {
-  function beLate(rules: Partial<AccessRules> = {}) {
-    const story = tables(rules);
-    const ids = [book(story, 1, 12, [8, 10]), book(story, 2, 8), book(story, 3, 12)] as const;
-    return [story.handsOver(ids[0], tomorrow(8)).at(tomorrow(10)), ...ids] as const;
-  }
-
-  it('the other 8 are handed over, and only the booking without tables is displaced', () => {
-    const [story, lateId, servedId, waitingId] = beLate();
-    story.handsOver(servedId, tomorrow(10));
-    const handOver = { ...story.naming(waitingId), condition: 'GOOD' } as const;
-    expect(story.tries(commands.RecordHandOver, handOver, custodian).refusal?.code).toBe('ASSET_IN_HAND');
-    const displaced = story.at(tomorrow(11)).events.filter(({ type }) => type === 'BookingDisplaced');
-    expect(displaced).toMatchObject([{ data: { bookingId: waitingId, cause: 'LATE_RETURN', causeId: lateId } }]);
-  });
-
-  it('a member for whom enough were there is a no-show', () => {
-    const [story, , servedId] = beLate();
-    expect(story.at(tomorrow(11)).booking(servedId)?.status).toBe('NO_SHOW');
-  });
-});
-
-it('Uses as booked follow each other while others run', () => {
-  const story = tables({ isBilledAsBooked: true });
-  const ids = [book(story, 1, 12, [8, 10]), book(story, 2, 8, [8, 12]), book(story, 3, 12)];
-  expect(ids.map((id) => story.at(tomorrow(13)).booking(id)?.bill?.amount)).toEqual([etb(120), etb(160), etb(120)]);
-});
-
-it('The logbook takes several members at once, but no use twice and not more pieces than exist', () => {
-  const story = tables().at(tomorrow(20));
-  const enter = (member: number, pieces: number) =>
-    story.tries(
-      commands.RecordPastUse,
-      { enterpriseId: memberId(member), startsAt: tomorrow(10), endsAt: tomorrow(12), pieces },
-      custodian,
-    ).refusal?.code;
-  expect([enter(1, 5), enter(1, 5), enter(2, 15), enter(3, 1)]).toEqual([
-    undefined,
-    'USE_OVERLAPS',
-    undefined,
-    'USE_OVERLAPS',
-  ]);
 });

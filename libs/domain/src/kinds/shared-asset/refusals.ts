@@ -115,7 +115,7 @@ export const assetRefusals = {
   NOTHING_TO_CORRECT: ['This is recorded already. Enter what is different.', 'reading', 'REFRESH'],
   NOT_RETURNED: ['This booking is {status}. Only a use that is over can be billed or corrected.', 'bookingId', 'WAIT'],
   USE_OVERLAPS: [
-    'Another use, a booking or maintenance is on record in that time. Check the times, or correct the other use first.',
+    'Another use, a booking or maintenance is on record in that time. Check the times and any number of pieces, or correct the other use first.',
     'startsAt',
   ],
   USE_TOO_LONG_AGO: [

@@ -14,6 +14,7 @@ import { cancellationId, ownersPartId } from '../../accounts/state/item-ids';
 import type { Reaction } from '../../framework/process-manager';
 import { buildPriceItemId, type SharedAssetEvent, type RecordedSharedAssetEvent } from './events';
 import { sumPriceAndGrants } from './rules/depreciation';
+import { calculateTaxDifference } from './state/uninvoiced';
 
 /**
  * Posts the money of a shared asset to the accounts. Each entry turns an event into commands. Users owe charges, fees
@@ -23,7 +24,7 @@ import { sumPriceAndGrants } from './rules/depreciation';
  */
 export const assetSettlementProcess = defineSettlement<SharedAssetEvent>('asset-settlement', {
   // A use with `invoiceAt` is posted later, with the monthly invoice.
-  UsageBilled: ({ data }) => (data.invoiceAt ? [] : postUseCharge(data)),
+  UsageBilled: ({ data }) => (data.invoiceAt ? [] : postUseCharge(data, calculateTaxDifference(data))),
   UsesInvoiced: ({ data }) => postMonthlyInvoice(data),
   UseComparedAgain: ({ data: { assetId, bookingId: afterBookingId, continuesWith: baselineId } }) =>
     baselineId === undefined ? [] : [{ type: 'ContinueComparingUses', data: { assetId, baselineId, afterBookingId } }],
@@ -77,14 +78,15 @@ const assetAction = (id: string, part?: string): Action => ({ kind, id, ...ifSet
 /**
  * Posts the charge for a use. A corrected bill posts only the difference: an increase gets a new due date, and a
  * reduction counts as never owed. If an enterprise owns the asset, that owner earns its part of the charge, and the
- * rest goes to the association's reserve. `tax` is what the charge adds to the tax that the association owes.
+ * rest goes to the association's reserve. `taxMinor` is what the charge adds to the tax that the association owes.
  */
 function postUseCharge(
   bill: Omit<RecordedSharedAssetEvent<'UsageBilled'>['data'], 'quantity' | 'minimumApplied' | 'baselines'>,
-  tax = money(0, bill.amount.currency),
+  taxMinor: number,
 ): Reaction[] {
   const { assetId, bookingId, enterpriseId, chargeId, dueAt, amount, owner, replaces, revises } = bill;
   const action = assetAction(assetId, bookingId);
+  const tax = money(taxMinor, amount.currency);
   const difference = replaces ? subtractMoney(amount, replaces.amount) : amount;
   // `corrects` takes a reduction off what the enterprise owes for this booking. It has no effect on a first bill.
   const charge = {
@@ -97,7 +99,8 @@ function postUseCharge(
   };
   // Members can get back a part of the surplus in proportion to their use. What others pay is plain income.
   const incomeAccount = bill.member ? 'use' : 'income';
-  const postTax = (to: string) => postTransfer({ itemId: `${chargeId}_tax`, action, amount: tax, against: 'tax', to });
+  const postTax = (to: string) =>
+    postTransfer({ itemId: `${chargeId}_owed_tax`, action, amount: tax, against: 'tax', to });
   if (!owner)
     return [...postDebt(memberParty(enterpriseId), { ...charge, against: incomeAccount }), ...postTax(incomeAccount)];
 
@@ -132,11 +135,10 @@ function postMonthlyInvoice(bill: RecordedSharedAssetEvent<'UsesInvoiced'>['data
     replaces: { chargeId: buildChargeId(corrects), amount: zeroAmount, ownersAmount: zeroAmount },
   };
   const charge = { bookingId: corrects ?? billingId, chargeId: buildChargeId(billingId), amount, dueAt };
-  const tax = money(
-    sumBy(taxes, (atRate) => atRate.tax),
-    amount.currency,
+  return postUseCharge(
+    { ...bill, ...charge, ...credit },
+    sumBy(taxes, ({ tax }) => tax),
   );
-  return postUseCharge({ ...bill, ...charge, ...credit }, tax);
 }
 
 /** The cost of a run is owed to its supplier, or posted to the book's own account. */

@@ -1,5 +1,5 @@
 import { findMemberInvoice } from '../../invoices/content';
-import { AssetStory, custodian, etb, hourlyTariff, idIn, memberId, price, tomorrow } from '../../testing';
+import { AssetStory, custodian, Disputes, etb, hourlyTariff, idIn, memberId, price, tomorrow } from '../../testing';
 import type { AssetSetting } from '../../testing/asset-story';
 import { RecordAssetCost, SetTariff, VoidAssetCost, WithdrawUse } from './commands';
 
@@ -69,6 +69,60 @@ describe.each([
       expect([story.owes(hirer), taxOwed(story), story.balance(/^use:/)]).toEqual([0, 0, 0]);
     },
   );
+});
+
+describe('A single use with tax is one debt, as a use without tax is', () => {
+  const correctTo = (amount: string) => (story: AssetStory) => {
+    const { tariffId: corrects, taxRate } = story.asset.tariffs.first()!;
+    story.does(SetTariff, {
+      ...tariff,
+      taxRate: taxRate!,
+      member: price(String(Number(amount) / (1 + Number(taxRate)))),
+      corrects,
+    });
+  };
+  const lowerTo = (birr: number) => (story: AssetStory) => {
+    const disputes = new Disputes(story);
+    const [lineId = ''] = Object.keys(story.openOn(hirer));
+    const { action } = story.account(hirer).items.get(lineId)!;
+    disputes.decides(disputes.opens({ enterpriseId: hirer, lineId, action: action! }), { amount: etb(birr) });
+  };
+  const writeOff = (story: AssetStory) =>
+    story.at(tomorrow(100 * 24)).writeOff(hirer, Object.keys(story.openOn(hirer))[0]!);
+  const steps = {
+    raised: correctTo('90'),
+    lowered: correctTo('15'),
+    restored: correctTo('60'),
+    halved: lowerTo(60),
+    'written off': writeOff,
+  };
+
+  it.each<(keyof typeof steps)[]>([
+    ['halved'],
+    ['raised', 'halved'],
+    ['halved', 'raised'],
+    ['halved', 'lowered', 'restored'],
+    ['written off', 'raised'],
+    ['raised', 'written off'],
+  ])('if it is %s, and then withdrawn', (...names) => {
+    const [taxed, untaxed] = [
+      { taxRate: '0.2', member: price('50') },
+      { taxRate: '0', member: price('60') },
+    ].map((terms) => registered({ tariff: terms }));
+    const bookingIds = [taxed!, untaxed!].map(hireForTwoHours);
+    for (const name of names) {
+      for (const story of [taxed!, untaxed!]) steps[name](story);
+      expect(taxed!.owes(hirer)).toBe(untaxed!.owes(hirer));
+      expect([6 * taxOwed(taxed!), taxed!.balance('loss')]).toEqual([
+        0 - untaxed!.balance(/^use:/),
+        untaxed!.balance('loss'),
+      ]);
+    }
+    taxed!.does(WithdrawUse, { ...taxed!.naming(bookingIds[0]!), reason: 'It never happened.' }, custodian);
+    expect([taxed!.owes(hirer), taxOwed(taxed!), taxed!.balance(/^use:/), taxed!.balance('loss')]).toEqual([
+      0, 0, 0, 0,
+    ]);
+  });
 });
 
 it('A tariff without a rate adds no tax and issues no single invoice, also in a registered group', () => {

@@ -42,7 +42,7 @@ export const usageFolds = {
   },
   MeterReadingCorrected: correctReading,
   UsageBilled: (event, tables) => {
-    const { baselines: comparisons, owner: _, replaces, ...billed } = event.data;
+    const { baselines: comparisons, owner: _, memberInvoice: _invoice, replaces, ...billed } = event.data;
     const billBefore = tables.bookings.getOrThrow(event.data.bookingId).bill;
     updateBooking(event, tables, {
       status: 'BILLED',

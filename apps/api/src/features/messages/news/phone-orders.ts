@@ -42,14 +42,15 @@ export const newsOfPhoneOrders: FindNews = async (member, models, viewer) => {
     const became = chooseNews(proposal, viewer.person);
     if (!became) return [];
     const { subjectId, data } = proposal;
-    const { lines: goods, amount, start, end } = await readPhoneOrder(proposal, models);
+    const { lines: goods, amount, start, end, pieces } = await readPhoneOrder(proposal, models);
     const figures = {
       goods,
       ...(amount && { amount: writeAmount(amount) }),
       ...(start && end && { at: start, dueAt: end }),
       ...(became === 'PHONE_ORDER' && (await describeWaitingBasket(proposal, member, models))),
     };
-    const title = await loadActionTitle(subjectId, viewer, models);
+    const actionTitle = await loadActionTitle(subjectId, viewer, models);
+    const title = pieces ? `${pieces} × ${actionTitle}` : actionTitle;
     return [{ ...figures, subjectId, title, became, version: data['wordId'] as string }];
   });
 };

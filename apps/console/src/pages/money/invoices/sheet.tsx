@@ -10,6 +10,7 @@ import { isBelowZero, padToCurrencyDigits } from '../../../parts/money/amounts';
 import { Party } from '../../../parts/print/party';
 import { nameEmpties } from '../../../parts/rounds/empties-name';
 import { ReferenceToPayWith } from '../../../parts/money/pay-to';
+import { joinWithCommas } from '../../../texts/join';
 
 export const invoiceFields = graphql(`
   fragment MemberInvoiceFields on MemberInvoice {
@@ -134,19 +135,20 @@ type Line = Pick<Invoice['lines'][number], 'kind' | 'name' | 'isCorrection' | 'a
 
 /**
  * Matches the name of a line for the use of a machine. That name is the local time of the use, such as "2026-03-02
- * 08:00–11:07". The end can have a day too.
+ * 08:00–11:07". The end can have a day too, and a number of pieces can come first: "12 × ".
  */
-const timeOfUse = /^(\d{4}-\d\d-\d\d) (\d\d:\d\d)–(?:(\d{4}-\d\d-\d\d) )?(\d\d:\d\d)$/;
+const timeOfUse = /^(?:(\d+) × )?(\d{4}-\d\d-\d\d) (\d\d:\d\d)–(?:(\d{4}-\d\d-\d\d) )?(\d\d:\d\d)$/;
 
 /** Describes a line for the use of a machine in the viewer's language. Returns undefined for any other line. */
 function describeUse({ t, format }: Visit, { name, isCorrection, amount }: Line): string | undefined {
-  const [, day, from, lastDay = day, until] = timeOfUse.exec(name ?? '') ?? [];
+  const [, pieces, day, from, lastDay = day, until] = timeOfUse.exec(name ?? '') ?? [];
   const start = `${day}T${from}Z`;
   const end = `${lastDay}T${until}Z`;
   if (!day || Number.isNaN(Date.parse(start)) || Number.isNaN(Date.parse(end))) return undefined;
   // The times are local already. They are read and written as UTC, so that they stay as they are.
   const utcFormat = format.inZone('UTC');
-  const time = `${utcFormat.dayAndYear(start)}, ${utcFormat.span({ start, end })}`;
+  const count = pieces && t('equipment.pieces.count', { pieces: Number(pieces) });
+  const time = joinWithCommas(utcFormat.dayAndYear(start), utcFormat.span({ start, end }), count);
   // Older invoices don't mark their corrections.
   return t(isCorrection || isBelowZero(amount) ? 'invoices.correctedUse' : 'invoices.use', { time });
 }
@@ -155,7 +157,8 @@ export function describeLine(visit: Visit, line: Line): string {
   const { kind, name } = line;
   const kindInWords = visit.t(`invoices.line.${kind}`);
   if (kind === 'DEPOSIT' || kind === 'EMPTIES') return nameEmpties(visit, name ?? '') ?? `${kindInWords}: ${name}`;
-  const use = kind === 'OTHER' ? describeUse(visit, line) : undefined;
+  const use = kind === 'OTHER' || kind === 'FEE' ? describeUse(visit, line) : undefined;
+  if (use && kind === 'FEE') return `${kindInWords}: ${use}`;
   return use ?? name ?? kindInWords;
 }
 

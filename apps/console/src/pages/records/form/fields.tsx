@@ -107,37 +107,51 @@ function Rates({ corrected, form }: PartProps) {
     .map((name) => <Input name={name} hint={t(`recorded.form.rates.${name}`)} />);
 }
 
-const rareFields = ['tax.amount', 'grant.amount', 'commission.amount', 'salesTax.percent', 'partyMember', 'machineId'];
+const rareFields = ['tax.amount', 'grant.amount', 'commission.amount', 'salesTax.percent', 'partyMember'];
+
+/** Whose machine it is decides what the group saved, so this is not folded away. */
+function MachineField({ choices: { machines } }: PartProps) {
+  const { t } = useVisit();
+  if (machines.length === 0) return <small>{t('recorded.form.noMachine')}</small>;
+  return (
+    <Input
+      name="machineId"
+      label={t('recorded.form.machine')}
+      hint={t('recorded.form.machineHint')}
+      options={machines}
+      blank=""
+    />
+  );
+}
 
 /** It is unfolded if one of its fields is filled in. */
 export function RareFields(parts: PartProps) {
   const { t } = useVisit();
   const { form, kind, choices } = parts;
-  const { machines, clusters } = choices;
+  const { clusters } = choices;
   const hiddenFields = [...listUnusedFields(form), 'isTurnover'];
   const hasOtherCluster = ![clusters[0]?.id, ''].includes(readText(form, 'clusterId'));
   return (
-    <details open={hasOtherCluster || rareFields.some((name) => readText(form, name))}>
-      <summary>{t('recorded.form.more', { kind })}</summary>
-      <Stack>
-        {kind !== 'SALE' && <Amount name="tax" form={form} />}
-        <Amount name="grant" form={form} />
-        <Amount name="commission" form={form} />
-        <Rates {...parts} />
-        <Field name="partyMember" label={t('recorded.form.partyMember', { kind })} list="members" autocomplete="off" />
-        {kind === 'MACHINE' && machines.length > 0 && (
-          <Input
-            name="machineId"
-            label={t('recorded.form.machine')}
-            hint={t('recorded.form.machineHint')}
-            options={machines}
-            blank=""
+    <>
+      {kind === 'MACHINE' && <MachineField {...parts} />}
+      <details open={hasOtherCluster || rareFields.some((name) => readText(form, name))}>
+        <summary>{t('recorded.form.more', { kind })}</summary>
+        <Stack>
+          {kind !== 'SALE' && <Amount name="tax" form={form} />}
+          <Amount name="grant" form={form} />
+          <Amount name="commission" form={form} />
+          <Rates {...parts} />
+          <Field
+            name="partyMember"
+            label={t('recorded.form.partyMember', { kind })}
+            list="members"
+            autocomplete="off"
           />
-        )}
-        <Cluster label={t('common.cluster')} of={clusters} />
-      </Stack>
-      <Hidden values={Object.fromEntries(hiddenFields.map((name) => [name, readText(form, name)]))} />
-    </details>
+          <Cluster label={t('common.cluster')} of={clusters} />
+        </Stack>
+        <Hidden values={Object.fromEntries(hiddenFields.map((name) => [name, readText(form, name)]))} />
+      </details>
+    </>
   );
 }
 

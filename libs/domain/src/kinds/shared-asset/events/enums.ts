@@ -72,6 +72,7 @@ export type HireBasis = Static<typeof hireBasisSchema>;
 export const hireUnitSchema = enumSchema('HireUnit', 'The unit of a rate of comparison.', {
   HOUR: 'The hour of use.',
   METER: 'By the unit on the meter.',
+  BOOKING: 'For each use, however long it lasts.',
 });
 
 export const conditionSchema = enumSchema('AssetCondition', 'The condition of an asset.', {

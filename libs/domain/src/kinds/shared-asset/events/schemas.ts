@@ -75,7 +75,7 @@ const quotaSchema = named(
   'The maximum that an enterprise may book in a calendar period.',
   objectSchema({
     period: calendarPeriodSchema,
-    minutes: described(minutes, 'The minutes booked in it, for each piece.'),
+    minutes: described(minutes, 'The minutes booked in it, of all pieces together.'),
   }),
 );
 

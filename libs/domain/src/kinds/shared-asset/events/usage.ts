@@ -165,29 +165,29 @@ export const UsageBilled = defineEvent(
       objectSchema({ chargeId: idSchema, amount: amountSchema, ownersAmount: amountSchema, ...taxFields }),
     ),
     revises: optionalFlag('Set if what a dispute decided on the earlier bill still counts.'),
-    /** The time of the invoice that will charge this bill. Absent if the bill is charged by itself. */
+    /** The time of the monthly invoice that will charge this bill. Absent if the bill is charged by itself. */
     invoiceAt: optional(instantSchema),
     /** The `billingId` of an issued monthly invoice that this bill lowers. The credit note is issued at once. */
     credits: optional(idSchema),
-    isInvoicedAtOnce: optionalFlag('Set if the invoice does not wait for the end of the month.'),
+    isInvoicedAtOnce: optionalFlag('Set if the use takes the place of one that was charged already.'),
+    memberInvoice: optional(
+      memberInvoiceSchema,
+      'The invoice or credit note for a use with tax that is charged by itself.',
+    ),
     /** The meter readings, if the asset has a meter. */
     interval: optional(objectSchema({ from: readingSchema, to: readingSchema })),
     ...bill,
   },
 );
 
-export const UsesInvoiced = defineEvent(
-  'UsesInvoiced',
-  'An enterprise got the invoice for its uses of a month, or for a use with tax.',
-  {
-    assetId: idSchema,
-    enterpriseId: enterpriseIdSchema,
-    member: Type.Boolean(),
-    owner: optional(objectSchema({ enterpriseId: enterpriseIdSchema, amount: moneySchema })),
-    memberInvoice: memberInvoiceSchema,
-    ...tradeDayField,
-  },
-);
+export const UsesInvoiced = defineEvent('UsesInvoiced', 'An enterprise got the invoice for its uses of a month.', {
+  assetId: idSchema,
+  enterpriseId: enterpriseIdSchema,
+  member: Type.Boolean(),
+  owner: optional(objectSchema({ enterpriseId: enterpriseIdSchema, amount: moneySchema })),
+  memberInvoice: memberInvoiceSchema,
+  ...tradeDayField,
+});
 
 export const BookingFeeCharged = defineEvent(
   'BookingFeeCharged',

@@ -5,7 +5,7 @@ import { findFirstRefusal } from '../../../framework/first-refusal';
 import { refusal } from '../refusals';
 import type { AccessRules, Opening } from '../events/schemas';
 import type { Asset } from '../state/asset';
-import { findBookingBlock } from '../state/bookings';
+import { findBookingBlock, isUpcoming } from '../state/bookings';
 import { countPeak, listUsesInHand, piecesOf } from '../state/pieces';
 
 const contradiction = (message: string, field: string): Refusal =>
@@ -30,7 +30,9 @@ export const meterRefusal = (meterUnit: string | undefined, rules: AccessRules, 
 export function countNeededPieces(asset: Asset, now: Instant): number {
   const blocks = [...asset.bookings.values()].flatMap((booking) => findBookingBlock(booking) ?? []);
   const booked = countPeak(blocks.filter(({ end }) => end > now));
-  return Math.max(booked, sumBy(listUsesInHand(asset), piecesOf));
+  // A booking that has begun needs its pieces beside those that are overdue.
+  const waiting = [...asset.bookings.values()].filter((booking) => isUpcoming(booking) && booking.start <= now);
+  return Math.max(booked, sumBy([...listUsesInHand(asset), ...waiting], piecesOf));
 }
 
 /** Returns a refusal if the rules would let nobody book, or if their opening hours are invalid. */

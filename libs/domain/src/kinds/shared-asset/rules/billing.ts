@@ -13,6 +13,7 @@ import {
   partId,
   quantityFromDecimal,
   type Instant,
+  type Money,
   type Quantity,
   type Refusal,
 } from '@jointly/kernel';
@@ -31,6 +32,7 @@ import { countDowntimeMinutes } from '../state/downtimes';
 import { feesByCause, tariffAt } from '../state/tariffs';
 import { sumCharged } from '../state/uninvoiced';
 import { piecesOf, wasHeldByOthers } from '../state/pieces';
+import { buildOwnInvoice } from './invoices';
 import { dateUse, findInvoiceTime } from './use-day';
 
 type Billed = RecordedSharedAssetEvent<'UsageBilled'>['data'];
@@ -64,7 +66,7 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant, timing: 
   // A corrected bill needs an id of its own, so it is made from the event of the earlier bill.
   const chargeId = partId('charge', earlierBill?.billedBy ?? booking.bookingId, 'use');
   const replaces = earlierBill && pick(earlierBill, ['chargeId', 'amount', 'ownersAmount', 'tax', 'taxRate']);
-  const invoicing = planInvoice(asset, booking, amounts, { at, ...timing });
+  const invoicing = planMonthlyInvoice(asset, booking, amounts.amount, { at, ...timing });
   const charge = {
     chargeId,
     dueAt: calculateDueDate(booking, latest(invoicing.invoiceAt ?? at, at)),
@@ -74,21 +76,19 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant, timing: 
     ...(replaces && { replaces, revises: true as const }),
   };
   const data = { ...bookingIds(asset, booking), ...charge, ...priced, ...amounts, ...earnings };
-  return [{ type: 'UsageBilled', data }];
+  const invoice = booking.isInvoicedMonthly ? undefined : buildOwnInvoice(asset, booking, data);
+  return [{ type: 'UsageBilled', data: { ...data, ...ifSet({ memberInvoice: invoice }) } }];
 }
 
-/**
- * Says when a bill gets its invoice. Without monthly invoices, only a use with tax gets one. A credit note, and the
- * replacement of a charged use, don't wait for the end of the month.
- */
-function planInvoice(
+/** With monthly invoices, a credit note and the replacement of a charged use don't wait for the end of the month. */
+function planMonthlyInvoice(
   asset: Asset,
   use: Booking,
-  { amount, tax }: Pick<Billed, 'amount' | 'tax'>,
+  amount: Money,
   { at, billedAt, replacesCharge }: Timing & { readonly at: Instant },
 ): Pick<Billed, 'invoiceAt' | 'credits' | 'isInvoicedAtOnce'> {
   const credits = amount.minor < sumCharged(asset, use) ? use.billingId : undefined;
-  const isInvoicedAtOnce = use.isInvoicedMonthly ? replacesCharge : (tax ?? use.bill?.tax ?? use.billingId);
+  const isInvoicedAtOnce = replacesCharge && use.isInvoicedMonthly;
   const invoiceAt = credits || isInvoicedAtOnce ? at : findInvoiceTime(asset, use, billedAt ?? at);
   return { ...ifSet({ invoiceAt, credits }), ...(isInvoicedAtOnce && { isInvoicedAtOnce: true }) };
 }
@@ -224,10 +224,11 @@ export function baselineCosts(asset: Asset, booking: Booking): Bill['baselines']
 }
 
 /** The quantity in the baseline's unit. Hours are those used and not those booked, since nobody would hire more. */
-const comparedQuantity = ({ per }: HireBaseline, asset: Asset, booking: Booking): Quantity | undefined =>
-  per === 'HOUR'
-    ? hours(minutesInService(asset, booking, requireUsage(booking).handedOverAt))
-    : unitsUsed(asset, booking);
+function comparedQuantity({ per }: HireBaseline, asset: Asset, booking: Booking): Quantity | undefined {
+  if (per === 'METER') return unitsUsed(asset, booking);
+  const minutes = minutesInService(asset, booking, requireUsage(booking).handedOverAt);
+  return per === 'HOUR' ? hours(minutes) : countBookings(minutes > 0 ? booking : { pieces: 0 });
+}
 
 const verifiedBaseline = ({ baselines }: Asset, basis: HireBasis, at: Instant): HireBaseline | undefined =>
   baselines

@@ -13,15 +13,21 @@ type Entry = {
   readonly enterpriseId: string;
   readonly startsAt: Instant;
   readonly endsAt: Instant;
+  readonly pieces?: number;
   readonly firstReading?: string;
 };
 
 const listBookingsOf = ({ bookings }: Asset, member: string): Booking[] =>
   sortBy([...bookings.filter(({ enterpriseId }) => enterpriseId === member).values()], ['start', 'bookingId']);
 
-export const listCoveredBookings = (asset: Asset, { enterpriseId, startsAt, endsAt }: Entry): Booking[] =>
-  listBookingsOf(asset, enterpriseId).filter(({ status, start, end, usage }) => {
-    const isMissedOrOpen = status === 'NO_SHOW' || status === 'CONFIRMED' || status === 'IN_USE';
+/** Pieces that are out are covered only by an entry of as many. */
+export const listCoveredBookings = (
+  asset: Asset,
+  { enterpriseId, startsAt, endsAt, pieces: entered = 1 }: Entry,
+): Booking[] =>
+  listBookingsOf(asset, enterpriseId).filter(({ status, start, end, usage, pieces = 1 }) => {
+    const isMissedOrOpen =
+      status === 'NO_SHOW' || status === 'CONFIRMED' || (status === 'IN_USE' && pieces === entered);
     const time = { start: earliest(start, usage?.handedOverAt ?? start), end };
     return isMissedOrOpen && overlap(time, { start: startsAt, end: endsAt });
   });
@@ -68,7 +74,12 @@ function withNewChargeId(event: SharedAssetEvent, { bookingId }: Booking): Share
 
 /** Lists for an approver the bookings that an entry replaces. */
 export const describeCoveredBookings = (asset: Asset, entry: JsonObject) =>
-  listCoveredBookings(asset, entry as Entry).map(({ start, end, fee }) => ({ start, end, returnedFee: fee?.amount }));
+  listCoveredBookings(asset, entry as Entry).map(({ start, end, pieces, fee }) => ({
+    start,
+    end,
+    pieces,
+    returnedFee: fee?.amount,
+  }));
 
 /** Lists for an approver the no-shows that count again if this use is withdrawn, or replaced by this entry. */
 export function describeRestoredNoShows(asset: Asset, wrongUseId: unknown, now: Instant, entry?: JsonObject) {

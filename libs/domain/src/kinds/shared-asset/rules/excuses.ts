@@ -4,7 +4,7 @@ import { bookingIds } from '../state/bookings';
 import { blocksWithin } from '../state/calendar';
 import type { SharedAssetEvent, RecordedSharedAssetEvent } from '../events';
 import { refusal } from '../refusals';
-import { leaveTooFew, wasHeldByOthers } from '../state/pieces';
+import { areTooFewLeft, wasHeldByOthers } from '../state/pieces';
 import type { Asset, Booking } from '../state/asset';
 
 /**
@@ -18,7 +18,8 @@ export function missedRefusal(asset: Asset, booking: Booking, at: Instant): Refu
       field: 'occurredAt',
     });
   const time = { ...booking, start: at };
-  const isTaken = leaveTooFew(asset, time, blocksWithin(asset.calendar, time)) || wasHeldByOthers(asset, booking, time);
+  const isTaken =
+    areTooFewLeft(asset, time, blocksWithin(asset.calendar, time)) || wasHeldByOthers(asset, booking, time);
   if (!isTaken) return undefined;
   return refusal('NOT_CONFIRMED', {
     why: 'this booking was missed, and somebody else has its slot now. Excuse the booking instead',

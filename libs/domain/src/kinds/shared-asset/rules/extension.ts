@@ -6,7 +6,7 @@ import { refusal } from '../refusals';
 import type { Asset, Booking } from '../state/asset';
 import { bookingIds, firstHandOver, minutesOf } from '../state/bookings';
 import { blocksWithin, overlap } from '../state/calendar';
-import { hasPieces, leaveTooFew, piecesOf } from '../state/pieces';
+import { hasPieces, areTooFewLeft, piecesOf } from '../state/pieces';
 import { quotaRefusal, quotaTerms } from './booking-terms';
 import { isOpen, isOpenAt } from './opening-hours';
 import { listObstacles } from './pause';
@@ -25,14 +25,16 @@ export function extendedEvent(asset: Asset, booking: Booking, extension: Pick<Ex
  * Whether it is too late to extend the booking, because the extension would hide a late return. That is so if the
  * return is recorded as overdue, or if another enterprise lost a booking during the delay.
  */
-function isTooLate({ bookings }: Asset, { end, enterpriseId, returnJudgedBy }: Booking, now: Instant): boolean {
+function isTooLate(asset: Asset, { end, enterpriseId, returnJudgedBy }: Booking, now: Instant): boolean {
   const isRecordedAsOverdue = returnJudgedBy !== undefined;
   if (isRecordedAsOverdue) return true;
   if (now <= end) return false;
   const delay = { start: end, end: now };
-  return bookings.some((booking) => {
+  return asset.bookings.some((booking) => {
+    // With several pieces, other bookings also end for reasons of their own.
+    if (hasPieces(asset) && booking.status !== 'DISPLACED') return false;
     const wasConfirmedForOthers = booking.enterpriseId !== enterpriseId && booking.confirmedBy !== undefined;
-    const endedDuringDelay = !booking.usage && booking.closedAt !== undefined && booking.closedAt >= end;
+    const endedDuringDelay = booking.closedAt !== undefined && booking.closedAt >= end;
     return wasConfirmedForOthers && endedDuringDelay && overlap(booking, delay);
   });
 }
@@ -70,7 +72,7 @@ export function findUseToContinue(asset: Asset, next: Booking): Booking | undefi
     .findLast((booking) => booking && isSameUse(booking));
   if (!previousBooking) return undefined;
   const gap = { ...next, start: previousBooking.end, end: next.start };
-  if (leaveTooFew(asset, gap, blocksWithin(asset.calendar, gap))) return undefined;
+  if (areTooFewLeft(asset, gap, blocksWithin(asset.calendar, gap))) return undefined;
   // A use without a recorded hand-over ends by itself at its booked end.
   if (previousBooking.usage?.isAsBooked) return undefined;
   return isTooLate(asset, previousBooking, next.start) ? undefined : previousBooking;

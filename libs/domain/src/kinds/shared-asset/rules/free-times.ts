@@ -93,13 +93,14 @@ export function* freeSpans(schedule: Schedule, within: Within): Generator<Slot> 
 /** Divides the free times where the number of free pieces changes. */
 export function listFreePieces(schedule: Schedule, within: Within): (Slot & Required<Pieces>)[] {
   const parts = [...freeSpans(schedule, within)].flatMap((span) => {
-    const changes = listTakenTimes(schedule, span).flatMap(({ start, end }) => [start, end]);
+    const takenTimes = listTakenTimes(schedule, span);
+    const changes = takenTimes.flatMap(({ start, end }) => [start, end]);
     const starts = [span.start, ...new Set(changes.filter((time) => time > span.start && time < span.end).sort())];
-    return starts.map((start, index) => ({ start, end: starts[index + 1] ?? span.end }));
+    const slots = starts.map((start, index) => ({ start, end: starts[index + 1] ?? span.end }));
+    return slots.map((slot) => ({ ...slot, pieces: countFreePieces(schedule, slot, takenTimes) }));
   });
   // This joins neighbours with the same number, so that no booking's start or end is revealed without need.
-  const counted = parts.map((part) => ({ ...part, pieces: countFreePieces(schedule, part) }));
-  return listTakenPieces(counted).filter(({ pieces }) => pieces > 0);
+  return listTakenPieces(parts).filter(({ pieces }) => pieces > 0);
 }
 
 const slotAt = (start: Instant, length: number): Slot => ({ start, end: later(start, length) });

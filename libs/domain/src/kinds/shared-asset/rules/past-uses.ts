@@ -16,7 +16,7 @@ import { refusal } from '../refusals';
 import type { Asset, Booking, Tariff } from '../state/asset';
 import { bookingIds, minutesOf } from '../state/bookings';
 import { blocksWithin } from '../state/calendar';
-import { leaveTooFew, listUsesWithin } from '../state/pieces';
+import { areTooFewLeft, listUsesWithin } from '../state/pieces';
 import { piecesRefusal } from './slots';
 import { usesKeptSince } from '../state/old-bookings';
 import { tariffAt } from '../state/tariffs';
@@ -55,7 +55,7 @@ export function pastTimeRefusal(asset: Asset, time: Demand, now: Instant, booked
     blockKind === 'BOOKING' ? start < bookedEnd : blockKind !== 'DOWNTIME',
   );
   // A use can last beyond its booked end, which the calendar does not show.
-  const isTaken = leaveTooFew(asset, time, blocks) || leaveTooFew(asset, time, listUsesWithin(asset, time, now));
+  const isTaken = areTooFewLeft(asset, time, blocks) || areTooFewLeft(asset, time, listUsesWithin(asset, time, now));
   return piecesRefusal(asset, time) ?? (isTaken ? refusal('USE_OVERLAPS') : undefined);
 }
 

@@ -35,14 +35,19 @@ export function listTakenTimes({ calendar, rules }: Timetable, slot: Slot, excep
 /** Lists the times in which too few pieces are free, the earliest first. */
 export function listObstacles(timetable: Timetable, wanted: Demand, exceptId?: string): Slot[] {
   const spare = piecesOf(timetable.rules) - piecesOf(wanted);
+  if (spare < 0) return [wanted];
   return sortBy(
     listTakenTimes(timetable, wanted, exceptId).filter(({ pieces }) => pieces > spare),
     ['start'],
   );
 }
 
-/** How many pieces are free for all of this time. */
-export function countFreePieces(timetable: Timetable, slot: Slot): number {
-  const taken = listTakenTimes(timetable, slot).reduce((most, { pieces }) => Math.max(most, pieces), 0);
+/** How many pieces are free for all of this time. `takenTimes` may be those of a longer time around it. */
+export function countFreePieces(
+  timetable: Timetable,
+  slot: Slot,
+  takenTimes = listTakenTimes(timetable, slot),
+): number {
+  const taken = takenTimes.reduce((most, time) => (overlap(time, slot) ? Math.max(most, time.pieces) : most), 0);
   return Math.max(0, piecesOf(timetable.rules) - taken);
 }

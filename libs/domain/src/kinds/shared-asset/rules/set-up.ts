@@ -61,12 +61,13 @@ export function isHireRateProven({ timeZone }: Asset, setUp: SetUp, now: Instant
 export function describeSetUp(asset: Asset, input: JsonObject, now: Instant) {
   const setUp = input as SetUp;
   const { acquisition, tariff, hireRate } = setUp;
-  const { isBilledAsBooked = false, isInvoicedMonthly = false, ...rules } = asset.rules;
+  const { isBilledAsBooked = false, isInvoicedMonthly = false, pieces, ...rules } = asset.rules;
   return {
     tariff: tariff && { ...tariff, ...withoutIdlePrice(asset, tariff) },
     isHard: hireRate && isHireRateProven(asset, setUp, now),
     ...(acquisition && describePostings(asset, acquisition)),
     ...pick(asset, ['owner', 'meterUnit']),
+    pieces,
     isBilledAsBooked,
     isInvoicedMonthly,
     firstRules: {

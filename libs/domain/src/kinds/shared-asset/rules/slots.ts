@@ -3,7 +3,7 @@ import { daysAfter, Decimal, inputRefusal, type Instant, type Refusal } from '@j
 import { amountRefusal, inMinor } from '../../../joint-action/amounts';
 import { minutesOf, pieceMinutesOf } from '../state/bookings';
 import { blocksWithin } from '../state/calendar';
-import { countPieces, hasPieces, leaveTooFew, piecesOf } from '../state/pieces';
+import { countPiecesAt, hasPieces, areTooFewLeft, piecesOf } from '../state/pieces';
 import { calculateBookingHorizon, isOutOfService, isTaken, nextFreeSlots } from './free-times';
 import { slotText } from './local-time';
 import { fitsOpeningHours, isOpenAt } from './opening-hours';
@@ -48,7 +48,7 @@ export function boundsRefusal(asset: Asset, slot: Demand, now: Instant): Refusal
 /** The pieces must exist, and no tariff may price them above the largest amount. */
 export function piecesRefusal(asset: Asset, wanted: Demand): Refusal | undefined {
   if (piecesOf(wanted) === 1) return undefined;
-  const count = countPieces(asset, wanted.start);
+  const count = countPiecesAt(asset, wanted.start);
   if (piecesOf(wanted) > count) return inputRefusal('pieces', `must be at most ${count}`);
   const prices = asset.tariffs.toArray().flatMap(({ member, nonMember }) => [member.amount, nonMember.amount]);
   const units = Math.max(piecesOf(wanted), pieceMinutesOf(wanted) / 60);
@@ -122,7 +122,8 @@ export function unavailableRefusal(asset: Asset, now: Instant): Refusal | undefi
 /** The refusal for a time that is taken. It names free times to choose instead. */
 function takenRefusal(asset: Asset, wanted: Demand & OfEnterprise, now: Instant): Refusal {
   const blocks = blocksWithin(asset.calendar, wanted);
-  if (!leaveTooFew(asset, wanted, blocks)) return refusal('SLOT_IN_PAUSE', { minutes: asset.rules.pauseMinutes ?? 0 });
+  if (!areTooFewLeft(asset, wanted, blocks))
+    return refusal('SLOT_IN_PAUSE', { minutes: asset.rules.pauseMinutes ?? 0 });
   const slotTexts = nextFreeSlots(asset, wanted, now).map((next) => slotText(next, asset.timeZone));
   const suggestion = slotTexts.length > 0 ? `Free next: ${slotTexts.join(', ')} (${asset.timeZone}).` : undefined;
   if (hasPieces(asset)) {

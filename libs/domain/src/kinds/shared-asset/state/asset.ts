@@ -34,6 +34,8 @@ interface Usage {
 
 interface Bill extends TradeDay, HireBill {
   readonly chargeId: string;
+  /** The `billingId` of the use's first invoice of its own. */
+  readonly invoiceId?: string;
   readonly quantity: Quantity;
   /** The event with the latest bill or comparison. */
   readonly billedBy: EventId;
@@ -110,7 +112,7 @@ export interface MeterReading {
 export interface HireBaseline {
   readonly baselineId: string;
   readonly basis: HireBasis;
-  readonly per: 'HOUR' | 'METER';
+  readonly per: TariffTerms['basis'];
   readonly rate: UnitPrice;
   readonly includedTaxRate?: string;
   readonly declaredBy: PersonId;

@@ -4,7 +4,7 @@ import { sumBy } from 'es-toolkit';
 import { addTo, type Instant } from '@jointly/kernel';
 import type { Demand, Pieces, Slot } from '../events/schemas';
 import type { Asset, Booking } from './asset';
-import { overlap, type Block } from './calendar';
+import { blocksWithin, overlap, type Block } from './calendar';
 
 export type Stock = Pick<Asset, 'rules' | 'formerPieces'>;
 
@@ -18,7 +18,7 @@ export const describePieces = (asset: Stock, wanted: Pieces): Pieces =>
   hasPieces(asset) || piecesOf(wanted) > 1 ? { pieces: piecesOf(wanted) } : {};
 
 /** A lower number does not apply to the past. A higher one does, since it may correct a wrong one. */
-export function countPieces({ rules, formerPieces = [] }: Stock, at: Instant): number {
+export function countPiecesAt({ rules, formerPieces = [] }: Stock, at: Instant): number {
   return Math.max(piecesOf(rules), ...formerPieces.filter(({ until }) => at < until).map(piecesOf));
 }
 
@@ -43,9 +43,18 @@ export const countPeak = (demands: readonly Demand[]): number =>
   [...demands, ...listTakenPieces(demands)].reduce((most, demand) => Math.max(most, piecesOf(demand)), 0);
 
 /** Whether these entries of the calendar, or uses, leave too few pieces. All of them must overlap the wanted time. */
-export function leaveTooFew(asset: Stock, wanted: Demand, others: readonly (Block | Demand)[]): boolean {
+export function areTooFewLeft(asset: Stock, wanted: Demand, others: readonly (Block | Demand)[]): boolean {
   const takesAll = others.some((other) => 'of' in other && other.of !== 'BOOKING');
-  return takesAll || countPeak(others) + piecesOf(wanted) > countPieces(asset, wanted.start);
+  const isShortFrom = (from: Instant, rest: readonly Demand[]) =>
+    countPeak(rest) + piecesOf(wanted) > countPiecesAt(asset, from);
+  const lowerings = (asset.formerPieces ?? []).filter(({ until }) => wanted.start < until && until < wanted.end);
+  const isShortLater = lowerings.some(({ until }) =>
+    isShortFrom(
+      until,
+      others.filter(({ end }) => end > until),
+    ),
+  );
+  return takesAll || isShortFrom(wanted.start, others) || isShortLater;
 }
 
 /** The bookings whose pieces were handed over, and are not back. */
@@ -53,9 +62,20 @@ export const listUsesInHand = ({ bookings }: Pick<Asset, 'bookings'>): Booking[]
   ...bookings.valueSeq().filter(({ status }) => status === 'IN_USE'),
 ];
 
+export const listOverdueUses = (asset: Asset, now: Instant): Booking[] =>
+  listUsesInHand(asset).filter(({ end }) => end <= now);
+
+/** Lists what else needs pieces in this time. Nobody knows when overdue ones will be back, so they count for all of it. */
+export function listOtherDemands(asset: Asset, { bookingId }: Booking, { start, end }: Slot, now: Instant): Demand[] {
+  const overdue = listOverdueUses(asset, now);
+  const leftOut = [bookingId, ...overdue.map((use) => use.bookingId)];
+  const blocks = blocksWithin(asset.calendar, { start, end }).filter(({ id }) => !leftOut.includes(id));
+  return [...blocks, ...overdue.map((use) => ({ start, end, pieces: piecesOf(use) }))];
+}
+
 /** Whether these uses, which all run at the same time, leave too few pieces for the booking. */
-export const holdTooMany = (asset: Stock, booking: Booking, uses: readonly Booking[]): boolean =>
-  uses.length > 0 && sumBy([...uses, booking], piecesOf) > countPieces(asset, booking.start);
+export const areTooManyOut = (asset: Stock, booking: Booking, uses: readonly Booking[]): boolean =>
+  uses.length > 0 && sumBy([...uses, booking], piecesOf) > countPiecesAt(asset, booking.start);
 
 /** Lists the uses in this time, even after their booked end. Each has its real times, and lasts `until` if it runs. */
 export function listUsesWithin({ bookings }: Asset, time: Slot, until = time.end): Booking[] {
@@ -71,7 +91,7 @@ export function listUsesWithin({ bookings }: Asset, time: Slot, until = time.end
 /** Lists the other uses in this time, if they left too few pieces for the booking. */
 export function listUsesInTheWay(asset: Asset, booking: Booking, time: Slot): Booking[] {
   const others = listUsesWithin(asset, time).filter(({ bookingId }) => bookingId !== booking.bookingId);
-  return leaveTooFew(asset, { ...booking, ...time }, others) ? others : [];
+  return areTooFewLeft(asset, { ...booking, ...time }, others) ? others : [];
 }
 
 export const wasHeldByOthers = (asset: Asset, booking: Booking, time: Slot): boolean =>

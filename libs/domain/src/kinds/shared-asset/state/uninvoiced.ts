@@ -1,7 +1,6 @@
 // If an asset's uses are invoiced monthly, their bills wait in the queue `uninvoiced` until the month ends. A corrected
 // bill is queued too, and counts with its difference to the earlier bill. If it lowers an invoice that was issued
-// already, it names that invoice in `credits`, and gets a credit note at once. A bill with tax always gets an invoice,
-// so it passes through the queue even if uses are charged one by one.
+// already, it names that invoice in `credits`, and gets a credit note at once.
 import { difference, partition, sumBy } from 'es-toolkit';
 import { ifSet } from '@jointly/kernel';
 import type { Asset, Booking, UninvoicedUse } from './asset';

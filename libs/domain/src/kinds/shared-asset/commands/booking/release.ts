@@ -21,8 +21,7 @@ import { memberAssetCommand } from '../asset-command';
 import { isInGrace } from '../../rules/booking-terms';
 import { expectedCharge } from '../../rules/tariffs';
 import { tariffAt } from '../../state/tariffs';
-import { blocksWithin } from '../../state/calendar';
-import { leaveTooFew, listUsesInHand, wasHeldByOthers } from '../../state/pieces';
+import { areTooFewLeft, listOtherDemands, listOverdueUses, wasHeldByOthers } from '../../state/pieces';
 
 const isReleasable = onBooking((booking) =>
   isUpcoming(booking) || booking.status === 'WAITLISTED' ? undefined : refusal('NOT_RELEASABLE'),
@@ -151,11 +150,7 @@ function isDownAtStart(asset: Asset, booking: Booking, now: Instant): boolean {
 /** Whether the asset is not available when the booking begins: it is out of service, or was not returned in time. */
 function isUnavailable(asset: Asset, booking: Booking, now: Instant): boolean {
   if (isDownAtStart(asset, booking, now)) return true;
-  // Nobody knows when overdue pieces will be back, so they count as taken for all of the booked time.
-  const overdue = listUsesInHand(asset).flatMap((use) =>
-    use.end <= now ? { ...use, start: booking.start, end: booking.end } : [],
-  );
-  const others = blocksWithin(asset.calendar, booking).filter(({ id }) => id !== booking.bookingId);
-  if (overdue.length > 0 && leaveTooFew(asset, booking, [...overdue, ...others])) return true;
+  const isAnyOverdue = listOverdueUses(asset, now).length > 0;
+  if (isAnyOverdue && areTooFewLeft(asset, booking, listOtherDemands(asset, booking, booking, now))) return true;
   return wasHeldByOthers(asset, booking, { start: booking.start, end: now });
 }

@@ -27,7 +27,7 @@ import { systemOnly } from '../../../../framework/system-only';
 const { basis, per, includedTaxRate, ownership, quotedAt, corrects } = HireBaselineDeclared.schema.properties;
 interface BaselineInput {
   readonly basis: HireBasis;
-  readonly per: 'HOUR' | 'METER';
+  readonly per: HireBaseline['per'];
   readonly rate?: UnitPrice;
   readonly ownership?: OwnershipCost;
   readonly evidence?: Evidence;

@@ -7,7 +7,6 @@ import { isMandateInForce, type RegisteredEnterprise } from '../../../../party-s
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { withEnterprise } from '../../../../framework/lookups';
 import { reasonSchema } from '../../../../framework/schemas';
-import { blocksWithin } from '../../state/calendar';
 import type { SharedAssetEvent } from '../../events';
 import { feeWaivedEvents, missedRefusal } from '../../rules/excuses';
 import { fitsTheMeter } from '../../rules/meter';
@@ -19,7 +18,7 @@ import { withDueMaintenance } from '../../rules/upkeep';
 import { assetCommand } from '../asset-command';
 import { conditionSchema } from '../../events/enums';
 import { firstHandOver } from '../../state/bookings';
-import { holdTooMany, leaveTooFew, listUsesInHand, wasHeldByOthers } from '../../state/pieces';
+import { areTooManyOut, areTooFewLeft, listOtherDemands, listUsesInHand, wasHeldByOthers } from '../../state/pieces';
 
 /** The id of the meter reading that this command takes. */
 export const newReadingId = defineIdKind('reading');
@@ -42,7 +41,7 @@ const isNotErased: AssetRule<unknown, MemberLookups> = (_asset, _command, { ente
 const canBeUsed = onBooking((booking, asset) => {
   if (asset.downtime && !wasMissed(booking))
     return refusal('OUT_OF_SERVICE', { instead: 'End the downtime first if it is back.' });
-  const areOut = holdTooMany(asset, booking, listUsesInHand(asset));
+  const areOut = areTooManyOut(asset, booking, listUsesInHand(asset));
   return areOut ? refusal('ASSET_IN_HAND', { instead: 'Record its return first.' }) : undefined;
 });
 
@@ -61,14 +60,15 @@ function wasMissed({ status, closedAt, noShowAt }: Booking): boolean {
  * they are free until that start.
  */
 const isTimeForHandOver = onBooking((booking, asset, { occurredAt: at, now }) => {
-  const { bookingId, start } = booking;
+  const { start } = booking;
   if (!wasMissed(booking) && wasHeldByOthers(asset, booking, { start: at, end: daysAfter(now, 1) }))
     return refusal('ASSET_IN_HAND', { instead: 'Check the time.', field: 'occurredAt' });
   if (at >= start) return undefined;
   if (at < firstHandOver(booking)) return refusal('TOO_EARLY', { start });
   const timeBefore = { ...booking, start: at, end: start };
-  const others = blocksWithin(asset.calendar, timeBefore).filter(({ id }) => id !== bookingId);
-  return leaveTooFew(asset, timeBefore, others) ? refusal('TOO_EARLY', { start }) : undefined;
+  return areTooFewLeft(asset, timeBefore, listOtherDemands(asset, booking, timeBefore, at))
+    ? refusal('TOO_EARLY', { start })
+    : undefined;
 });
 
 /** The fields of a hand-over and a return. Their time is `occurredAt`. */

@@ -1,6 +1,7 @@
 // A custodian enters a past use from the asset's logbook, or withdraws a use that is wrong. An entry can correct an
 // earlier use, which it names in `corrects`. Both commands move money, so they need a second person where the sender or
 // an officer could gain by them.
+import { sumBy } from 'es-toolkit';
 import { accept, described, ifSet, lookUpFurther, newId, optional } from '@jointly/kernel';
 import type { AssociationId, Command, JsonObject, PersonId, StreamState } from '@jointly/kernel';
 import {
@@ -39,7 +40,7 @@ import { withDueMaintenance } from '../../rules/upkeep';
 import type { Asset, Booking, SharedAssetState } from '../../state/asset';
 import { bookingIds } from '../../state/bookings';
 import { isCorrectable } from '../../state/old-bookings';
-import { describePieces, listUsesWithin, piecesOf } from '../../state/pieces';
+import { describePieces, hasPieces, listUsesWithin, piecesOf } from '../../state/pieces';
 import { sumCharged } from '../../state/uninvoiced';
 import { assetCommand } from '../asset-command';
 import { newBookingId } from '../booking/booking';
@@ -103,10 +104,12 @@ function clearingEvents(asset: Asset, { data, now }: Entry): SharedAssetEvent[] 
   return [...(wrongUse ? withdrawalEvents(asset, wrongUse, now) : []), ...replacementEvents(asset, data)];
 }
 
-/** Like an excuse, clearing a no-show takes two people for an officer's firm. So does overruling a hand-over. */
+/** Like an excuse, clearing a no-show takes two people for an officer's firm. So does overruling a hand-over, or a booking of more pieces. */
 function takesTwoToReplace(asset: Asset, { data, now }: Entry, known: AssociationLookups): boolean {
   const isOfficersFirm = actsForAny(known, ['enterprise'], listOfficers(known, now));
-  return listCoveredBookings(asset, data).some(
+  const coveredBookings = listCoveredBookings(asset, data);
+  if (hasPieces(asset) && sumBy(coveredBookings, piecesOf) > piecesOf(data)) return true;
+  return coveredBookings.some(
     (booking) => contradictsHandOver(asset, booking, data) || (isOfficersFirm && booking.status === 'NO_SHOW'),
   );
 }
@@ -201,7 +204,7 @@ export const RecordPastUse = needsSecondPerson(
   assetCommand({
     type: 'RecordPastUse',
     description:
-      'A custodian or coordinator enters a use from the logbook. It replaces the enterprise’s missed or open bookings that it overlaps, with their fees and their effect on reliability. It is billed at once, and the enterprise is told and can dispute it. An entry with the member and the times of a use that was billed as booked only confirms that use. It takes two people if the sender acts for the user or the owner, if it corrects a booked use or a hand-over, or if it replaces a use or a no-show of an officer’s firm.',
+      'A custodian or coordinator enters a use from the logbook. It replaces the enterprise’s missed or open bookings that it overlaps, with their fees and their effect on reliability. It is billed at once, and the enterprise is told and can dispute it. An entry with the member and the times of a use that was billed as booked only confirms that use. It takes two people if the sender acts for the user or the owner, if it corrects a booked use, a hand-over or a booking of more pieces, or if it replaces a use or a no-show of an officer’s firm.',
     fields: entryFields,
     lookups: withEnterprise,
     lookupsOf: lookUpBeneficiaries,

@@ -15,7 +15,7 @@ import { useIsOver } from '../../rules/past-uses';
 import type { Asset, Booking } from '../../state/asset';
 import { bookingIds, firstHandOver } from '../../state/bookings';
 import { blocksWithin, overlap } from '../../state/calendar';
-import { leaveTooFew, wasHeldByOthers } from '../../state/pieces';
+import { areTooFewLeft, wasHeldByOthers } from '../../state/pieces';
 import { requireReturnTime, requireUsage } from '../../state/usage';
 import { memberAssetCommand } from '../asset-command';
 import { minutesOfUse } from './return';
@@ -50,7 +50,7 @@ const timesArePossible: AssetRule<Slot & OfBooking> = (asset, { data }) => {
     ({ id, of: blockKind }) => id !== booking.bookingId && blockKind !== 'DOWNTIME',
   );
   const wasOccupied =
-    leaveTooFew(asset, { ...booking, ...occupiedTime }, others) || wasHeldByOthers(asset, booking, use);
+    areTooFewLeft(asset, { ...booking, ...occupiedTime }, others) || wasHeldByOthers(asset, booking, use);
   return wasOccupied ? refusal('ASSET_IN_HAND', { instead: 'Check the times.', field: 'end' }) : undefined;
 };
 

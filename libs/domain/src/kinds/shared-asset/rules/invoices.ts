@@ -1,13 +1,13 @@
-// Lists an enterprise's uses of a shared asset in one month on one invoice. Until then, their bills wait in
-// `uninvoiced`.
-import { sumBy } from 'es-toolkit';
+// Builds the invoices for the uses of a shared asset. A monthly invoice lists an enterprise's uses of one month, whose
+// bills wait in `uninvoiced` until then. A use that is charged by itself gets an invoice only if it bears tax.
+import { omit, sumBy } from 'es-toolkit';
 import { groupBy, ifSet, money, orThrow, partId, type Deadline, type Instant } from '@jointly/kernel';
 import { describeHire } from '../../../billing/hire';
-import { invoiceTotal, type BilledTax } from '../../../invoices/content';
+import { invoiceTotal, type BilledTax, type MemberInvoice } from '../../../invoices/content';
 import type { SharedAssetEvent } from '../events';
-import type { Asset, UninvoicedUse } from '../state/asset';
-import { calculateOwnersDifference, usesOfNextInvoice } from '../state/uninvoiced';
-import { billedTime } from '../state/usage';
+import type { Asset, Booking, UninvoicedUse } from '../state/asset';
+import { calculateOwnersDifference, changesAmounts, usesOfNextInvoice } from '../state/uninvoiced';
+import { billedTime, requireReturnTime } from '../state/usage';
 import { slotText } from './local-time';
 
 /** Returns the time of the bill's invoice. Every bill that waits for an invoice has one. */
@@ -38,6 +38,21 @@ export function invoiceEvent(asset: Asset): SharedAssetEvent {
   };
   const data = { assetId, enterpriseId, member, ...ifSet({ owner, tradedAt }), memberInvoice };
   return { type: 'UsesInvoiced', data };
+}
+
+/** Returns the invoice of a use that is charged by itself. Once a use has one, each change of its bill gets a document. */
+export function buildOwnInvoice(
+  asset: Asset,
+  use: Booking,
+  bill: Omit<UninvoicedUse, 'start' | 'end'>,
+): MemberInvoice | undefined {
+  const corrects = use.bill?.invoiceId;
+  if (corrects ? !changesAmounts(bill) : !bill.tax) return undefined;
+  // An earlier bill without tax is on no invoice, so the first one states the whole use.
+  const { lines, taxes } = describeUse({ ...(corrects ? bill : omit(bill, ['replaces'])), ...billedTime(use) }, asset);
+  const total = invoiceTotal(lines, taxes, asset.currency);
+  const content = { deliveredAt: requireReturnTime(use), dueAt: bill.dueAt, lines, taxes, total, lastOf: 1 };
+  return { billingId: partId('billing', bill.chargeId, 'use'), ...ifSet({ corrects }), ...content };
 }
 
 /** Each use has its own rounded tax, so that an invoice is the sum of its bills, and a use can be taken back exactly. */
