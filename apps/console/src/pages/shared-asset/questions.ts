@@ -93,6 +93,8 @@ const bases = ['HOUR', 'METER', 'BOOKING'] as const;
 /** Matches a decimal number with up to nine digits before the point and six after it. */
 const validPrice = /^\d{1,9}(\.\d{1,6})?$/;
 
+const validRate = /^0(\.\d{1,6})?$/;
+
 /**
  * Reads the prices of a tariff and their basis. It returns undefined for invalid ones, which saving the form refuses.
  */
@@ -107,9 +109,10 @@ function readTariffTerms(form: FormData, { format }: MemberVisit) {
   const prices = { member, nonMember: read('nonMember', member), minimumCharge: read('minimumCharge', '0') };
   const basis = bases.find((base) => base === readText(form, 'basis'));
   const arePricesValid = Object.values(prices).every((price) => validPrice.test(price));
-  const taxPercent = Number(format.read(readText(form, 'taxRate.percent') || '0', {}));
-  const taxRate = form.has('taxRate.percent') ? (taxPercent / 100).toFixed(6) : null;
-  return basis && arePricesValid && taxPercent >= 0 && taxPercent < 100 ? { ...prices, basis, taxRate } : undefined;
+  const typedRate = readText(form, 'taxRate.percent');
+  const taxRate = typedRate ? format.read(typedRate, { isPercent: true }) : null;
+  const isRateValid = taxRate === null || (typeof taxRate === 'string' && validRate.test(taxRate));
+  return basis && arePricesValid && isRateValid ? { ...prices, basis, taxRate } : undefined;
 }
 
 /** Loads what each member pays more or less under the corrected tariff. It returns undefined if no bill changes. */
