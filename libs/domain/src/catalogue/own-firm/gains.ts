@@ -41,6 +41,9 @@ export interface Effect {
 export type Effects = ReadonlyMap<EnterpriseId, Effect>;
 type MemberEffect = readonly [EnterpriseId, Effect];
 
+/** These post nothing and judge nobody. Bookings are frequent, and a trial would fold and translate each one twice. */
+const eventsOfNewBooking = ['BookingRequested', 'BookingConfirmed', 'BookingHeld', 'WaitlistJoined'];
+
 /**
  * Returns the effects on each member of a command's decision, and of all commands that would follow from it.
  * @throws LookupsMissing if a stream is needed that is not loaded yet
@@ -52,6 +55,7 @@ export function tryOut(
   known: Known,
   decision: Decision,
 ): Effects {
+  if (decision.events.every(({ type }) => eventsOfNewBooking.includes(type))) return new Map();
   const { association } = command;
   // The trial simulates the decision in memory. It collects all events, and all postings to accounts.
   const trial = new Trial(known, followsAccounts(command, decision));
