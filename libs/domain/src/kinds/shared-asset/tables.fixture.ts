@@ -9,10 +9,10 @@ export const tables = (rules: Partial<AccessRules> = {}, setting: AssetSetting =
 
 /** Hours count from tomorrow's midnight. */
 export const book = (story: AssetStory, member: number, pieces: number, [from, until] = [10, 12], more = {}) =>
-  story.book(member, tomorrow(from!), tomorrow(until!), { pieces, ...more });
+  story.book(member, tomorrow(from), tomorrow(until), { pieces, ...more });
 
 export const asks = (story: AssetStory, member: number, pieces: number, [from, until] = [10, 12]) => {
-  const request = { enterpriseId: memberId(member), start: tomorrow(from!), end: tomorrow(until!), pieces };
+  const request = { enterpriseId: memberId(member), start: tomorrow(from), end: tomorrow(until), pieces };
   return story.tries(commands.RequestBooking, request, delegateOf(memberId(member))).refusal;
 };
 

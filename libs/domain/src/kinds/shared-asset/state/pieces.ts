@@ -44,7 +44,7 @@ export const countPeak = (demands: readonly Demand[]): number =>
 
 /** Whether these entries of the calendar, or uses, leave too few pieces. All of them must overlap the wanted time. */
 export function areTooFewLeft(asset: Stock, wanted: Demand, others: readonly (Block | Demand)[]): boolean {
-  const takesAll = others.some((other) => 'of' in other && other.of !== 'BOOKING');
+  const takesAll = others.some((entry) => 'of' in entry && entry.of !== 'BOOKING');
   const isShortFrom = (from: Instant, rest: readonly Demand[]) =>
     countPeak(rest) + piecesOf(wanted) > countPiecesAt(asset, from);
   const lowerings = (asset.formerPieces ?? []).filter(({ until }) => wanted.start < until && until < wanted.end);
