@@ -2,6 +2,7 @@ export * from './association-record';
 export * from './assets/cost-recovery';
 export { updatedTotal, countsAt, type CountTimeline } from './participation/count-timeline';
 export * from './figure';
+export * from './reliability/explanation';
 export * from './reliability/forecasts';
 export * from './indicator';
 export * from './participation/duplicates';

@@ -1,7 +1,15 @@
 // Imported members count as admitted on the day of their import. If a record shows that one of them took part before
 // that day, the members that were entered with it could have taken part too. Participation is measured against them all.
 import { mapValues } from 'es-toolkit';
-import { daysAfter, daysBefore, earliest, instant, type EnterpriseId, type Instant } from '@jointly/kernel';
+import {
+  daysAfter,
+  daysBefore,
+  earliest,
+  instant,
+  oncePerState,
+  type EnterpriseId,
+  type Instant,
+} from '@jointly/kernel';
 import type { MembershipState } from './membership';
 
 /** A member's part in a record. */
@@ -13,6 +21,17 @@ export interface RecordedDays {
   /** When the part was first approved. */
   readonly recordedAt: Instant;
 }
+
+/** Of all statements about each part, the earliest first, keeps the latest days and the first approval. */
+export const listStandingParts = oncePerState((statements: readonly RecordedDays[]): readonly RecordedDays[] => {
+  const parts = new Map<string, RecordedDays>();
+  for (const part of statements) {
+    const key = `${part.actionId}/${part.enterprise}`;
+    const earlier = parts.get(key);
+    parts.set(key, earlier ? { ...earlier, times: part.times } : part);
+  }
+  return [...parts.values()];
+});
 
 /** Members whose admissions are at most so many days apart count as entered together. */
 const daysOfEntering = 30;

@@ -92,7 +92,7 @@ export const recordShape = named(
 export type MemberRecord = Static<typeof recordShape>;
 
 /** The time of a record. An overdue amount's days are counted up to `midday`, which lies on the same day. */
-interface RecordTime {
+export interface RecordTime {
   readonly asOf: Instant;
   readonly midday: Instant;
 }
@@ -104,7 +104,7 @@ const listOverdueParts = (obligation: Obligation, asOf: Instant) =>
  * Counts the days from the due day to the payment, or to `asOf` while something is overdue. Of a debt's parts, the
  * longest delay counts. The result is null if no payment was late.
  */
-function calculateDaysLate(obligation: Obligation, { asOf, midday }: RecordTime): number | null {
+export function calculateDaysLate(obligation: Obligation, { asOf, midday }: RecordTime): number | null {
   // A discharge says how a share of the obligation ended. Its `outcome` is '1' if that share was paid on time.
   const ofPayments = obligation.discharges.map(({ outcome, paidAt, lateAfter = obligation.dueAt }) =>
     paidAt && outcome !== '1' ? countDaysLate(lateAfter, paidAt) : 0,

@@ -1,7 +1,7 @@
 // The formula of reliability. It has three steps: `observe` adds up an enterprise's obligations by the month in which
 // they came due, `weighEvidence` weighs these months, and `calculateExpectation` turns the weights into a figure from 0
 // to 1. Months are the observations because an enterprise could split one bill into many, but can't make more months.
-import { sortBy, sum } from 'es-toolkit';
+import { sortBy, sumBy } from 'es-toolkit';
 import { days, type Instant } from '@jointly/kernel';
 import { hasWeight, observedParts, type Obligation, type WeightedObligation } from './obligations';
 import { isMissedPayment, withoutUnearned } from './unearned';
@@ -60,7 +60,7 @@ export function secondLargest(amounts: readonly number[]): number | undefined {
 }
 
 /** Returns what each observed share of an obligation adds to the month of its due date. */
-function measureParts(obligation: WeightedObligation, asOf: Instant): Month[] {
+export function measureParts(obligation: WeightedObligation, asOf: Instant): Month[] {
   return observedParts(obligation, asOf).map((part) => {
     const value = obligation.value.minor * Number(part.share);
     const missed = isMissedPayment(obligation, part) ? value : 0;
@@ -118,12 +118,19 @@ export function usualAmount(earlierMonths: readonly Month[], month: number): num
   return secondLargest(values) ?? values[0];
 }
 
+/** What one month adds to the two sums: `kept` to r, and `late` and `missed` to s. */
+export interface MonthWeights {
+  readonly kept: number;
+  readonly late: number;
+  readonly missed: number;
+}
+
 /**
  * Weighs what was kept and broken in each month against the enterprise's usual amount, and by the month's age.
  * @param now in milliseconds since 1970
  */
-export function weighEvidence(months: readonly Month[], now: number, halfLifeDays: number): Evidence {
-  const weights: Evidence[] = [];
+export function weighMonths(months: readonly Month[], now: number, halfLifeDays: number): MonthWeights[] {
+  const weights: MonthWeights[] = [];
   let arrears = 0;
   for (const [index, currentMonth] of months.entries()) {
     const earlierMonths = months.slice(Math.max(0, index - monthsLookedBack), index);
@@ -133,8 +140,17 @@ export function weighEvidence(months: readonly Month[], now: number, halfLifeDay
     weights.push(weighMonth(currentMonth, { usual, arrears, decay }));
     arrears += currentMonth.unpaid;
   }
-  return { kept: sum(weights.map(({ kept }) => kept)), broken: sum(weights.map(({ broken }) => broken)) };
+  return weights;
 }
+
+/** Adds up the weights of all months. */
+export function weighEvidence(months: readonly Month[], now: number, halfLifeDays: number): Evidence {
+  const weights = weighMonths(months, now, halfLifeDays);
+  return { kept: sumBy(weights, ({ kept }) => kept), broken: sumBy(weights, ({ late, missed }) => late + missed) };
+}
+
+/** The value that was lost without being a missed payment, mostly by lateness. */
+export const calculateLateValue = ({ value, kept, missed }: Month): number => Math.max(0, value - kept - missed);
 
 /** What a month is weighed against. */
 interface MonthContext {
@@ -148,16 +164,15 @@ interface MonthContext {
 
 /**
  * Weighs one month. Take a usual amount of 1,000, no arrears and no decay. Keeping all of 1,000 or more then adds 1 to
- * `kept`, and keeping all of 100 adds only 0.1. Missing a payment of 3,000 adds 3 to `broken`.
+ * `kept`, and keeping all of 100 adds only 0.1. Missing a payment of 3,000 adds 3 to `missed`.
  */
-function weighMonth({ value, kept, missed, unpaid }: Month, { usual, arrears, decay }: MonthContext): Evidence {
+function weighMonth(month: Month, { usual, arrears, decay }: MonthContext): MonthWeights {
+  const { value, kept, missed, unpaid } = month;
   const cappedMiss = Math.min(missed, heaviestMiss * usual);
-  // This much was lost without being a missed payment, mostly by lateness.
-  const lateValue = Math.max(0, value - kept - missed);
   // The divisor counts missed payments only up to the cap. Otherwise missing more would shrink the late share, and so
   // raise the figure.
   const valueWithCappedMiss = value - missed + cappedMiss;
-  const lateShare = lateValue / Math.max(valueWithCappedMiss, usual);
+  const lateShare = calculateLateValue(month) / Math.max(valueWithCappedMiss, usual);
   const lateWeight = decay * lateShare;
 
   // A missed payment does not fade with age while some of it is unpaid.
@@ -166,7 +181,7 @@ function weighMonth({ value, kept, missed, unpaid }: Month, { usual, arrears, de
 
   // Arrears enlarge the divisor, so small payments earn little while a large debt is unpaid.
   const keptWeight = (decay * kept) / Math.max(value, usual, arrears);
-  return { kept: keptWeight, broken: lateWeight + missedWeight };
+  return { kept: keptWeight, late: lateWeight, missed: missedWeight };
 }
 
 /**

@@ -1,7 +1,7 @@
 // Reads who took part in the joint actions that were recorded afterwards, and on which days.
 import { sortBy } from 'es-toolkit';
-import type { RecordedDays } from '@jointly/indicators';
-import { oncePerState, type Fact, type Instant } from '@jointly/kernel';
+import { listStandingParts, type RecordedDays } from '@jointly/indicators';
+import type { Fact, Instant } from '@jointly/kernel';
 import type { Reader } from '../reader';
 import type { facts } from './projection';
 
@@ -29,16 +29,6 @@ export async function readRecordedDays(
   const firstUnknown = asOf ? statements.findIndex(({ recordedAt }) => recordedAt > asOf) : -1;
   return listStandingParts(firstUnknown < 0 ? statements : statements.slice(0, firstUnknown));
 }
-
-const listStandingParts = oncePerState((statements: readonly RecordedDays[]): readonly RecordedDays[] => {
-  const parts = new Map<string, RecordedDays>();
-  for (const part of statements) {
-    const key = `${part.actionId}/${part.enterprise}`;
-    const earlier = parts.get(key);
-    parts.set(key, earlier ? { ...earlier, times: part.times } : part);
-  }
-  return [...parts.values()];
-});
 
 /** Counts the records that were withdrawn by then, or to which all their members objected. */
 export async function countEmptyRecords(reader: Facts, asOf: Instant): Promise<number> {
