@@ -13,7 +13,7 @@ const mayImport = {
   projections: ['kernel', 'event-store', 'sqlite'],
   processes: ['kernel', 'event-store', 'projections', 'domain', 'sqlite'],
   'read-models': ['kernel', 'projections', 'domain', 'indicators', 'languages'],
-  audit: ['kernel', 'merkle', 'domain', 'indicators', 'privacy'],
+  audit: ['kernel', 'merkle', 'domain', 'indicators', 'privacy', 'languages', 'tables'],
   terminal: ['event-store', 'sqlite'],
   contacts: [],
   tables: ['languages'],
@@ -43,8 +43,8 @@ const testsMayAlsoImport = { merkle: ['kernel'], 'read-models': ['event-store', 
 const spec = '\\.spec\\.ts$';
 const fixture = '\\.fixture\\.ts$';
 const pure = '^libs/(kernel|domain|indicators)/';
-/** Other libraries import a library by its index. Two parts have an index of their own: stories for tests, and the kernel without schemas. */
-const index = '^libs/[^/]+/src/((testing/)?index|without-schemas)\\.ts$';
+/** Other libraries import a library by its index. Some parts have an index of their own: stories for tests, the kernel without schemas, and read models without storage. */
+const index = '^libs/[^/]+/src/((testing/)?index|without-schemas|without-storage)\\.ts$';
 const purePackages = [
   '@sinclair/typebox',
   '@noble/hashes',

@@ -2,6 +2,7 @@
 export * from './proofs/checkpoint';
 export * from './proofs/erasure-record';
 export * from './checks';
+export * from './decisions';
 export * from './entry';
 export { describeBacking } from './figures/backing';
 export * from './figures/explain';
@@ -20,5 +21,6 @@ export { withoutVote } from './exports/votes';
 export * from './rules-apart';
 export * from './statement';
 export * from './stored-log';
+export * from './timeline';
 export type * from './input';
 export * from './verify';

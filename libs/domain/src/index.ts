@@ -50,6 +50,7 @@ export * from './catalogue/decision-steps';
 export * from './catalogue/facts';
 export { kinds } from './catalogue/kinds';
 export * from './catalogue/leaving';
+export * from './catalogue/titles';
 export * from './catalogue/order-outcome';
 export * from './invoices';
 export * from './funding';

@@ -15,11 +15,12 @@ import {
   type Instant,
   type RecordedEvent,
 } from '@jointly/kernel';
+import type { NumberedEvent } from '../decisions';
 import type { Entry } from '../entry';
 import { findPaperHashes } from '../papers';
 import { explainCharge } from './charges';
 import { Figures } from './figures';
-import { MemberSavings, type NumberedEvent } from './member-savings';
+import { MemberSavings } from './member-savings';
 import { isShown } from '../period/facts';
 import { History } from '../history';
 import { Names } from '../names';

@@ -3,13 +3,12 @@
 // A fact is what one event means for the results. Facts are turned into dated lines, which are added up. An export for
 // a period hides the earlier events, and has their facts and lines in its `opening`.
 import { addUpResults, linesOfFacts, type ResultLine, type ResultRow } from '@jointly/indicators';
-import { getOrAdd, groupBy, type Currency, type RecordedEvent, type ResultFact } from '@jointly/kernel';
+import { getOrAdd, groupBy, type Currency, type ResultFact } from '@jointly/kernel';
+import type { NumberedEvent } from '../decisions';
 import type { Entry } from '../entry';
 import { isInPeriod } from '../period/figures';
 import type { Opening } from '../period/opening';
 import { ResultFactReader } from '../statement/result-facts';
-
-export type NumberedEvent = { readonly sequence: number; readonly event: RecordedEvent };
 
 /** What one joint action saved the member. */
 interface ActionResult {

@@ -1,5 +1,5 @@
 export * from './documents';
-export { findTitle, history } from './projection';
+export { history } from './projection';
 export { HistoryQueries } from './queries';
 export { findCitedPapers } from './decisions';
 export type { EventFilter } from './event-queries';

@@ -46,9 +46,8 @@ export interface Surroundings {
 
 const english = once(() => translatorFor('en'));
 
-/** The English sentence of an event, and the values with which it can be written in another language. */
-export function writeSentence(event: RecordedEvent, surroundings: Surroundings) {
-  const t = english();
+/** The sentence of an event, in English by default, and the values with which it can be written in another language. */
+export function writeSentence(event: RecordedEvent, surroundings: Surroundings, t = english()) {
   const usedValues: TypedValue[] = [];
   const { proposal } = surroundings;
   const events = proposal && proposal !== event ? [event, proposal] : [event];

@@ -1,12 +1,12 @@
 // Finds the amounts in a history that an auditor can add up. Several events name the amount of one payment, so only one
 // of them gets a `countedAmount`. `moneyMoved` is the change in the association's bank, cash and mobile money.
+import type { DecidingStep } from '@jointly/audit';
 import { sumBy } from 'es-toolkit';
 import { isMoneyAccount, type AccountEvent } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { money, orThrow, type Money, type RecordedEvent } from '@jointly/kernel';
 import { isBookkeeping } from '@jointly/read-models';
 import { eventAt } from '../../core/queries/event-at';
-import type { Step } from './decisions';
 import { findAmount } from './event-content';
 
 /**
@@ -20,7 +20,7 @@ const countedTypes = /^Item(Entered|Posted)$|(Invoice|Cost)(Recorded|Stated|Void
  * follows from another event ("bookkeeping").
  * @param steps the steps of the event's decision. One step OPENS it with a proposal, and another APPROVES it.
  */
-export async function findCountedAmounts(event: RecordedEvent, steps: readonly Step[], models: ReadModels) {
+export async function findCountedAmounts(event: RecordedEvent, steps: readonly DecidingStep[], models: ReadModels) {
   const approval = steps.find((step) => step.as === 'APPROVES');
   const wasProposed = steps.some((step) => step.as === 'OPENS' && !isBookkeeping(step.event));
   const lacksApproval = wasProposed && !approval;

@@ -4,7 +4,18 @@
 // Some commands only propose a "change", which waits for a second person. The approver's command then records the
 // approval and the events that carry the change out. The entries of those events show the steps of the change.
 import { compact, mapAsync, memoize, uniqBy } from 'es-toolkit';
-import { isCoveredLate, listPermitIds, isOfNamedActions, type VisibleScope } from '@jointly/audit';
+import {
+  describeStep,
+  isCoveredLate,
+  listPermitIds,
+  listShownSteps,
+  isOfNamedActions,
+  personWhoActed,
+  withProposerAsActor,
+  type DecidingStep,
+  type NumberedEvent,
+  type VisibleScope,
+} from '@jointly/audit';
 import { allEvents, associationStream, isWithin, type ActiveAssociation, type TypedValue } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import {
@@ -12,7 +23,6 @@ import {
   orThrow,
   readLeafBody,
   sealedAt,
-  systemActor,
   type RecordedEvent,
   type SealedField,
   isSealed,
@@ -20,7 +30,7 @@ import {
 import { chooseListedTopic, findCitedPapers, topicOf, writeSentence } from '@jointly/read-models';
 import { fieldLabel, showValues } from '../proposals/change-shapes';
 import { findCountedAmounts } from './counted-amounts';
-import { loadDecisionSteps, findApprovedChange, withoutLaterUndoing, type NumberedEvent, type Step } from './decisions';
+import { loadDecisionSteps, loadApprovedChange } from './decisions';
 import { findAmount, happenedAt, listEventFields } from './event-content';
 import type { LogEntry } from './log-entry-shapes';
 import { withAmounts } from './minor-units';
@@ -155,8 +165,6 @@ export async function loadSurroundings(events: readonly NumberedEvent[], { scope
   return { names, nameOf: (id: string) => names.get(id), open, association: state };
 }
 
-const personWhoActed = ({ metadata: { actor } }: RecordedEvent) => (actor === systemActor ? null : actor);
-
 /** Whether the event's texts and papers are hidden from audits: those of disputes and of people's access. */
 const isConfidential = ({ stream }: RecordedEvent): boolean => ['DISPUTES', 'ACCESS'].includes(topicOf(stream));
 
@@ -199,23 +207,15 @@ class EntryDetails {
 export const listAuthority = ({ metadata }: RecordedEvent): string[] =>
   metadata.authority.map(({ stream, revision }) => `${stream} up to ${revision}`);
 
-const stepNames = {
-  OPENS: 'PROPOSED',
-  APPROVES: 'APPROVED',
-  CHECKS: 'CHECKED',
-  REJECTS: 'REJECTED',
-  ENDS: 'REJECTED',
-} as const;
-
 /**
  * Adds `steps` and `change` to each event. `steps` are those of the event's own decision. `change` has the steps of the
  * approved change that the event carries out, if any. Steps after the permit's period are included.
  */
 async function loadDecisions(events: readonly NumberedEvent[], loadedEvents: LoadedEvents, models: ReadModels) {
-  const approvals = events.map((numberedEvent) => findApprovedChange(numberedEvent, models));
+  const approvals = events.map((numberedEvent) => loadApprovedChange(numberedEvent, models));
   const decisions = await loadDecisionSteps([...events, ...compact(approvals)], models);
   loadedEvents.load([...decisions.values()].flat().map(({ sequence }) => sequence));
-  const listSteps = (numberedEvent: NumberedEvent | undefined): Step[] => {
+  const listSteps = (numberedEvent: NumberedEvent | undefined): DecidingStep[] => {
     const steps = (numberedEvent && decisions.get(numberedEvent.sequence)) ?? [];
     return steps.map(({ as, sequence }) => ({ as, sequence, event: loadedEvents.get(sequence) }));
   };
@@ -226,31 +226,6 @@ async function loadDecisions(events: readonly NumberedEvent[], loadedEvents: Loa
     change: listSteps(approvals[index]),
   }));
 }
-
-/** Returns the event with the change's proposer as its actor, so that its sentence does not name the approver. */
-function withProposerAsActor(event: RecordedEvent, changeSteps: readonly Step[]): RecordedEvent {
-  const [proposal] = changeSteps;
-  if (!proposal || event.type.endsWith('Approved')) return event;
-  return { ...event, metadata: { ...event.metadata, actor: proposal.event.metadata.actor } };
-}
-
-function listShownSteps(sequence: number, steps: readonly Step[], change: readonly Step[]): Step[] {
-  // The system posts a cost once it is approved. That posting is no second approval, so it is left out.
-  const isPostingBySystem = ({ event }: Step) => event.type === 'ItemPosted' && !personWhoActed(event);
-  const ownSteps = withoutLaterUndoing(steps, sequence).filter((step) => !isPostingBySystem(step));
-  if (change.length === 0) return ownSteps;
-  // The steps of the change replace the event's own steps, except those that later commands have added.
-  const approvalId = change.at(-1)?.event.metadata.commandId;
-  const isLater = (step: Step) => step.sequence > sequence && step.event.metadata.commandId !== approvalId;
-  return [...change, ...ownSteps.filter(isLater)];
-}
-
-const describeStep = ({ as, sequence, event }: Step) => ({
-  step: stepNames[as],
-  sequence,
-  personId: personWhoActed(event),
-  recordedAt: event.recordedAt,
-});
 
 /** Earlier releases left the address in a waiting correction of an offer unsealed. Its approval cites the paper again. */
 function listPapers(events: readonly RecordedEvent[]) {

@@ -1,5 +1,6 @@
 // Loads the review of a period, as far as the viewer's permit covers it. The review lists the entries by which money
 // left the books or a claim was given up, and marks those that an auditor should look at.
+import type { NumberedEvent } from '@jointly/audit';
 import type { ReadModels } from '@jointly/installation';
 import { indexBy, systemActor, type Instant, type SealedAt } from '@jointly/kernel';
 import { accounts, addPostingNotes, completeReview, facts, findings, type ReviewLine } from '@jointly/read-models';
@@ -8,7 +9,7 @@ import { findVisibleScope } from '../../core/rights/inspect';
 import { listLateSequences, withLateEvents } from '../../core/rights/late-entries';
 import type { Viewer } from '../../core/rights/viewer';
 import { withinPermit } from '../accounts/book-rights';
-import { findApprovedChange, type NumberedEvent } from '../audit/decisions';
+import { loadApprovedChange } from '../audit/decisions';
 import { LoadedEvents, loadLogEntries } from '../audit/log-entries';
 import { waitsFor } from '../audit/log.fields';
 import { findMisdirected } from './misdirected-payments';
@@ -59,7 +60,7 @@ const maxCauses = 6;
  * is recorded right after its approval. Only the approval names both people.
  */
 function findApproval(numberedEvent: NumberedEvent, models: ReadModels): number | undefined {
-  const approval = findApprovedChange(numberedEvent, models);
+  const approval = loadApprovedChange(numberedEvent, models);
   const followsApprovalDirectly = approval?.sequence === numberedEvent.sequence - 1;
   // The approval of a weighing sheet has the paper that stands for its costs.
   return followsApprovalDirectly || numberedEvent.event.data['isApproved'] ? approval?.sequence : undefined;

@@ -2,7 +2,7 @@
 // titles are taken from the earlier log itself.
 import { compact } from 'es-toolkit';
 import { listPermitIds } from '@jointly/audit';
-import { allEvents, AssociationErased, ErasureRecordAccepted, findTimeZone } from '@jointly/domain';
+import { allEvents, AssociationErased, ErasureRecordAccepted, findTimeZone, findTitle } from '@jointly/domain';
 import type { LogRows } from '@jointly/event-store';
 import {
   EventRegistry,
@@ -15,7 +15,7 @@ import {
   type SealedField,
 } from '@jointly/kernel';
 import type { Opener } from '@jointly/privacy';
-import { describeEvent, findTitle, isBookkeeping } from '@jointly/read-models';
+import { describeEvent, isBookkeeping } from '@jointly/read-models';
 
 const registry = new EventRegistry(allEvents);
 

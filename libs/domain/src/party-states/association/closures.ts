@@ -49,7 +49,10 @@ export interface FigureTime {
 export const findJudgingTime = (at: Instant, { closures = [] }: Pick<FigureTime, 'closures'>): Instant =>
   closures.find(({ from, until }) => from <= at && at < until)?.from ?? at;
 
-export function advanceTime(time: FigureTime | undefined, { type, recordedAt }: RecordedEvent): FigureTime {
+export function advanceTime(
+  time: FigureTime | undefined,
+  { type, recordedAt }: Pick<RecordedEvent, 'type' | 'recordedAt'>,
+): FigureTime {
   const now = latest(recordedAt, time?.asOf ?? recordedAt);
   let closures = time?.closures;
   const isClosed = closures?.at(-1)?.until === endOfTime;

@@ -1,0 +1,5 @@
+export type { TimelineEntry } from './entries';
+export type { Subject } from './facts';
+export { unavailable, type FigureRow } from './moment';
+export * from './timeline';
+export * from './tables';

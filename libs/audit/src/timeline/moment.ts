@@ -1,0 +1,129 @@
+// The figures of an association at one moment, by the calculations of the server.
+import { once } from 'es-toolkit';
+import { findJudgingTime, findMidday } from '@jointly/domain';
+import {
+  addUpResults,
+  calculateExpectedShare,
+  commitmentLines,
+  explainTrust,
+  membersDuring,
+  reliabilityRules,
+  type Ratio,
+  type ResultLine,
+  type TrustExplanation,
+} from '@jointly/indicators';
+import { instant, later, orThrow, type EnterpriseId, type Instant, type Money } from '@jointly/kernel';
+import { isInPeriod } from '../period/figures';
+import type { Subject } from './facts';
+import type { Reading } from './reading';
+import { countLeading } from './versions';
+
+export const unavailable = 'unavailable';
+type OrUnavailable<Figure> = Figure | typeof unavailable;
+
+/** The figures since the founding or, under a permit for a period, since its start. */
+export interface FigureRow extends Subject {
+  /** Hard savings and gains, after what the association bore. */
+  readonly saved: OrUnavailable<Money>;
+  /** Savings against a price that somebody could have chosen to suit. They are not in `saved`. */
+  readonly softSaved: OrUnavailable<Money>;
+  /** The members that took part, of all that were members so far. */
+  readonly participants: OrUnavailable<Ratio>;
+  /** The joint actions in which the member, or any member, took part. */
+  readonly actions: OrUnavailable<number>;
+  /** The commitments that were met in full and on time, of those whose result is known. */
+  readonly kept: OrUnavailable<Ratio>;
+  /** Only a member has it: a decimal from 0 to 1, or null while too little was observed. */
+  readonly trust?: { readonly expected: string | null } | typeof unavailable;
+}
+
+export class Moment {
+  /** The number of the last event that counts. It is 0 before the first. */
+  readonly upTo: number;
+  /** Whether the file has everything that savings and kept commitments follow from. */
+  readonly isAvailable: boolean;
+  private readonly judgedAt: Instant;
+
+  /** @param subject limits what is calculated. Rows can only be asked for within it. */
+  constructor(
+    private readonly reading: Reading,
+    readonly asOf: Instant,
+    private readonly subject: Subject = {},
+  ) {
+    const { times, gap, opening, time } = reading;
+    this.upTo = times[countLeading(times, (event) => event.asOf <= asOf) - 1]?.sequence ?? 0;
+    this.judgedAt = findJudgingTime(asOf, time ?? {});
+    const isBeforePermit = asOf < (opening?.start ?? asOf);
+    this.isAvailable = !isBeforePermit && (!gap || this.upTo < gap.sequence);
+  }
+
+  readonly listLines = once((): ResultLine[] => {
+    if (!this.isAvailable) return [];
+    const { facts, opening } = this.reading;
+    const { memberId, actionId } = this.subject;
+    const givenLines = (opening?.start ? opening.lines : []).filter(
+      ({ enterprise, action }) => (!memberId || enterprise === memberId) && (!actionId || action.id === actionId),
+    );
+    const commitments = commitmentLines(this.findObligations(), this.judgedAt);
+    const period = { start: opening?.start ?? null, end: later(this.asOf, 1), asOf: this.asOf };
+    const lines = givenLines.concat(facts.listLines(this.upTo, this.subject), commitments);
+    return lines.filter((line) => isInPeriod(line, period));
+  });
+
+  readonly listMembers = once((): EnterpriseId[] => {
+    const period = { from: this.reading.opening?.start ?? instant(0), until: later(this.asOf, 1) };
+    return membersDuring(this.reading.facts.findMemberships(this.upTo), period);
+  });
+
+  /** Adds up the lines of a member, a joint action or the association. */
+  sumUp(subject: Subject = this.subject, lines: readonly ResultLine[] = this.listLines()): FigureRow {
+    const { memberId, actionId } = subject;
+    const { currency } = orThrow(this.reading.founding, 'the founding');
+    const row = addUpResults(lines, currency, memberId ? [memberId] : this.listMembers());
+    const ifKnown = <Figure>(figure: Figure) => (this.isAvailable ? figure : unavailable);
+    const ifCounted = <Figure>(figure: Figure) => (this.lacksVotes(subject) ? unavailable : ifKnown(figure));
+    return {
+      ...subject,
+      saved: ifKnown(row.saved),
+      softSaved: ifKnown(row.softSaved),
+      participants: ifCounted(row.participants),
+      actions: ifCounted(row.actions),
+      kept: ifKnown(row.kept),
+      ...(memberId && !actionId && { trust: this.calculateTrust(memberId) }),
+    };
+  }
+
+  explainTrust(memberId: string): OrUnavailable<TrustExplanation> {
+    if (!this.hasTrust) return unavailable;
+    const { timeZone } = orThrow(this.reading.founding, 'the founding');
+    const time = { asOf: this.judgedAt, midday: findMidday(this.judgedAt, timeZone) };
+    const explanation = explainTrust(memberId as EnterpriseId, this.findObligationsOf(memberId), time, this.rules);
+    return { ...explanation, asOf: this.asOf };
+  }
+
+  private calculateTrust(memberId: string): NonNullable<FigureRow['trust']> {
+    if (!this.hasTrust) return unavailable;
+    return { expected: calculateExpectedShare(this.findObligationsOf(memberId), this.judgedAt, this.rules) };
+  }
+
+  /** Trust weighs all earlier months, which the export of a period hides. */
+  private get hasTrust(): boolean {
+    return this.isAvailable && !this.reading.opening?.start;
+  }
+
+  private get rules() {
+    return reliabilityRules(orThrow(this.reading.rules.at(Math.max(1, this.upTo)), 'the rules'));
+  }
+
+  /** Members take part in a consortium by voting, so a hidden ballot leaves their participation unknown. */
+  private lacksVotes({ actionId }: Subject): boolean {
+    const isVoteHidden = this.upTo >= (this.reading.firstHiddenVote ?? Infinity);
+    return isVoteHidden && (!actionId || actionId.startsWith('consortium_'));
+  }
+
+  private readonly findObligations = once(() => this.reading.facts.findObligations(this.upTo, this.subject));
+
+  private findObligationsOf(memberId: string) {
+    return this.findObligations()[memberId as EnterpriseId] ?? {};
+  }
+}
