@@ -1,7 +1,7 @@
 // Until the bids of a tender are opened, each is kept in an encrypted file outside the log. Each invited supplier has a
 // file from the invitation until the opening, whether it bids or not. So nobody can tell from the files who has bid.
-import { areBidsSealed, type SentBid, type Tender } from '@jointly/domain';
-import { NamedError, type AssociationId } from '@jointly/kernel';
+import { areBidsSealed, type Bid, type SentBid, type Tender } from '@jointly/domain';
+import { canonicalJson, NamedError, type AssociationId, type Instant } from '@jointly/kernel';
 import type { SealedFiles } from '@jointly/privacy';
 
 /** The largest paper that a bid can have. In base64, it fits into a sealed file. */
@@ -12,6 +12,13 @@ export interface SealedBid extends SentBid {
   /** The bytes of the paper that came with it, in base64. */
   readonly scan?: string;
 }
+
+/** The reference to a sealed bid begins with this. No file has such a bid, since its event has all of it. */
+export const bidScheme = 'bid:';
+
+/** The text whose hash is the evidence of a sealed bid, and the supplier's receipt. */
+export const writeBidText = (uri: string, receivedAt: Instant, bid: Bid): string =>
+  canonicalJson([uri, receivedAt, bid]);
 
 /** The name of each invited supplier's file, by its id; none once the bids are opened. */
 export function bidFiles(association: AssociationId, tender: Tender | undefined): Map<string, string> {

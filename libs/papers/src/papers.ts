@@ -4,6 +4,7 @@ import { hash } from 'node:crypto';
 import type { Evidence } from '@jointly/domain';
 import { NamedError, type AssociationId, type PersonId } from '@jointly/kernel';
 import type { SharedFiles } from '@jointly/privacy';
+import { detectPaperType } from './paper-types';
 
 export const maxPaperBytes = 10 * 1_048_576;
 
@@ -22,23 +23,6 @@ export const listScheme = 'evidence-list:';
 export const asSignedList = ({ uri, sha256 }: Evidence): Evidence =>
   uri === `${paperScheme}${sha256}` ? { uri: `${listScheme}${sha256}`, sha256 } : { uri, sha256 };
 
-/** The first bytes of a file of each accepted type. They decide its type, whatever the sender says. */
-const signatures: Readonly<Record<string, RegExp>> = {
-  'application/pdf': /^%PDF-/,
-  'image/jpeg': /^\xff\xd8\xff/,
-  'image/png': /^\x89PNG/,
-  'image/webp': /^RIFF[^]{4}WEBP/,
-  'image/heic': /^[^]{4}ftyp(heic|mif1)/,
-};
-
-export const paperTypes = Object.keys(signatures);
-
-export function detectPaperType(bytes: Buffer): string | undefined {
-  const start = bytes.toString('latin1', 0, 16);
-  for (const [type, signature] of Object.entries(signatures)) if (signature.test(start)) return type;
-  return undefined;
-}
-
 /** The reference to a paper. @throws UnsupportedPaper */
 export function buildPaperReference(bytes: Buffer): Evidence {
   if (!detectPaperType(bytes)) throw new UnsupportedPaper('Evidence is a PDF or a photo: JPEG, PNG, WebP or HEIC.');
@@ -55,15 +39,6 @@ export async function storeEvidence(files: SharedFiles, association: Association
 
 /** The type of a paper that is neither a PDF nor a photo. Without a charset, the browser finds the encoding. */
 export const detectListType = (bytes: Buffer): string => (isUtf8(bytes) ? 'text/plain; charset=utf-8' : 'text/plain');
-
-/** The ending under which a stored workbook is downloaded; undefined for other papers. */
-export function detectWorkbookEnding(bytes: Buffer): string | undefined {
-  const start = bytes.toString('latin1', 0, 100);
-  const isZip = start.startsWith('PK\x03\x04');
-  if (isZip) return bytes.includes('xl/workbook.xml') ? 'xlsx' : 'ods';
-  const isOldOfficeFile = start.startsWith('\xd0\xcf\x11\xe0');
-  return isOldOfficeFile ? 'xls' : undefined;
-}
 
 /** The name of an empty file, which says that a person has uploaded or downloaded a paper. */
 export const holderFileName = (association: AssociationId, sha256: string, person: PersonId): string =>

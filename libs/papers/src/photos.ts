@@ -1,6 +1,7 @@
 // Joins the photos of a paper with several pages into one PDF. The photos are copied as they are, and never decoded.
 import { readJpegHeader } from './jpeg-header';
-import { detectPaperType, UnsupportedPaper } from './papers';
+import { detectPaperType } from './paper-types';
+import { UnsupportedPaper } from './papers';
 
 export const maxPhotos = 30;
 

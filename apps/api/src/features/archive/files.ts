@@ -20,12 +20,15 @@ It shows every member's names, prices and accounts. Keep it as safe as the books
 log.ndjson          Every event, signed, with the names of people and enterprises. Other personal
                     texts stay encrypted. Members' votes are hidden unless an auditor downloaded it.
 log.key             The public key that checks the signatures.
-papers/             The photos, PDFs and lists that events name, each under its SHA-256.
+papers/             The photos, PDFs, lists and opened bids that events name, each under its SHA-256.
 missing-papers.txt  The papers that events name and that are not here. It exists only if there are any.
 lists/              Members, opening balances, debts and past actions, in the formats that Jointly imports.
                     A consortium's shareholders have a list of their own.
 
-To verify it, you need Jointly but no server. In a clone of Jointly's repository, run "npm ci",
+To verify it and see its figures on any day, open jointly-verifier.html in a browser. Give it the
+archive as you downloaded it, and the passphrase. See docs/guides/auditor.md.
+
+The command line verifies it too, without a server. In a clone of Jointly's repository, run "npm ci",
 and then this command. Replace FOLDER with the path of the folder that has this file.
 
   node dist/apps/cli/src/main.js audit verify FOLDER/log.ndjson --key FOLDER/log.key --evidence FOLDER/papers

@@ -1,4 +1,4 @@
-import { createHash, randomUUID } from 'node:crypto';
+import { hash, randomUUID } from 'node:crypto';
 import { Inject, Injectable } from '@nestjs/common';
 import {
   bookOf,
@@ -12,8 +12,8 @@ import {
   type Purchase,
   type Tender,
 } from '@jointly/domain';
-import { canonicalJson, orThrow, type AssociationId, type Instant, type JsonObject } from '@jointly/kernel';
-import { bidFiles, buildPaperReference, requireAll, type SealedBid } from '@jointly/papers';
+import { orThrow, type AssociationId, type Instant, type JsonObject } from '@jointly/kernel';
+import { bidFiles, bidScheme, buildPaperReference, requireAll, writeBidText, type SealedBid } from '@jointly/papers';
 import type { AllReadModels } from '@jointly/installation';
 import type { BidLink, Invitation, Receipt } from '@jointly/console-contract';
 import { WorkBudget } from '../../core/graphql/limits/work-budget';
@@ -182,11 +182,6 @@ export class Bidding {
  * receipt. The `uri` is hashed too, so that nobody can find the price by hashing guesses.
  */
 function createEvidence(bid: Bid, receivedAt: Instant) {
-  const uri = `bid:${randomUUID()}`;
-  return {
-    uri,
-    sha256: createHash('sha256')
-      .update(canonicalJson([uri, receivedAt, bid]))
-      .digest('hex'),
-  };
+  const uri = `${bidScheme}${randomUUID()}`;
+  return { uri, sha256: hash('sha256', writeBidText(uri, receivedAt, bid)) };
 }
