@@ -5,10 +5,15 @@ import { dirname, resolve } from 'node:path';
 import { build } from 'esbuild';
 import { oldestBrowsers } from './browsers/oldest.mjs';
 
-/** A browser has no `node:crypto`. Of libs/privacy it needs only the part that opens a sealed name. */
+/** A browser has no modules of Node.js. Of the libraries that need them, the verifier takes only one file each. */
 const alias = {
   'node:crypto': './apps/verifier/src/without-node/crypto.ts',
+  'node:fs': './apps/verifier/src/without-node/language-files.ts',
+  'node:path': './apps/verifier/src/without-node/language-files.ts',
+  '@jointly/backup': './libs/backup/src/passphrase.ts',
+  '@jointly/papers': './libs/papers/src/paper-types.ts',
   '@jointly/privacy': './libs/privacy/src/sealing/envelope.ts',
+  '@jointly/tables': './libs/tables/src/csv.ts',
 };
 
 async function bundleForBrowser(entry, options) {
@@ -36,6 +41,9 @@ async function bundleForBrowser(entry, options) {
 export async function buildVerifier(file) {
   const worker = await bundleForBrowser('apps/verifier/src/worker.ts', {
     alias,
+    define: { __dirname: '""' },
+    jsx: 'automatic',
+    jsxImportSource: 'preact',
     inject: ['apps/verifier/src/without-node/buffer.ts'],
   });
   const page = await bundleForBrowser('apps/verifier/browser/page.ts');

@@ -1,6 +1,7 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { checkpointKey, formatNoteKey, signCheckpoint } from '@jointly/audit';
 import { associationId } from '@jointly/kernel';
+import { translatorFor } from '@jointly/languages';
 import { check } from './check';
 import { readTrimmedLines } from './files';
 import { parseKeptTexts } from './kept';
@@ -11,6 +12,8 @@ const { privateKey: anotherKey } = generateKeyPairSync('ed25519');
 const key = formatNoteKey(checkpointKey('log1', privateKey));
 const checkpoint = { logId: 'log1', association: associationId('reop'), epoch: 0, size: 12, root: new Uint8Array(32) };
 const note = signCheckpoint(checkpoint, privateKey);
+
+const papers = { named: 0, found: [], unknown: [], missing: [], areExpected: false };
 
 const read = (...texts: string[]) => parseKeptTexts(texts.map((text, place) => ({ name: `file ${place}`, text })));
 
@@ -44,8 +47,7 @@ describe('The key and checkpoint that an auditor gives to the offline verifier',
 
 it('The verifier’s report begins with a note if the log’s id differs from the one in the key', () => {
   const verdict = { associations: [], faults: [], faultsInAll: 0, remarks: [], unmet: [], figures: 0 };
-  const papers = { named: 0, found: 0, unknown: [] };
-  const result = { verdict: { ...verdict, otherLogIds: ['log2'] }, kept: [], hasKey: true, papers };
+  const result = { verdict: { ...verdict, otherLogIds: ['log2'] }, kept: [], keySource: 'auditor' as const, papers };
   const { sections } = buildVerifierReport(result, (text, values) => `${text} ${JSON.stringify(values)}`);
   expect(sections[0]!.lines).toEqual(['verifier.otherId {"id":"log2"}']);
 });
@@ -60,9 +62,26 @@ it('The verifier’s report says that the hidden entries of an officer’s archi
     ...counts,
   };
   const verdict = { associations: [association], faults: [], faultsInAll: 0, remarks: [], unmet: [], figures: 0 };
-  const result = { verdict, kept: [], hasKey: true, papers: { named: 0, found: 0, unknown: [] } };
+  const result = { verdict, kept: [], keySource: 'auditor' as const, papers };
   expect(buildVerifierReport(result, String).sections.at(-1)!.lines).toContain('verifier.not.votes');
 });
+
+it.each([
+  ['The server has no intact copy. Its address is evidence:f00d', false, 'The server had no intact copy.'],
+  ['The server has no intact copy. Its address is file:a.pdf', false, 'The paper is kept elsewhere: file:a.pdf'],
+  ['The server has no intact copy. Its address is bid:1', true, 'It is a sealed bid'],
+  ['Its owner was erased.', false, 'The paper was erased.'],
+])(
+  'The verifier gives the true reason for a missing paper of which an archive says "%s"',
+  (says, isSealedBid, reason) => {
+    const verdict = { associations: [], faults: [], faultsInAll: 0, remarks: [], unmet: [], figures: 0 };
+    const missing = [{ sha256: 'f00d', sequence: 7, recordedAt: '2026-01-05T08:00:00.000Z', isSealedBid } as never];
+    const missingPapers = `f00d, named by event 7: ${says}\nbeef, named by event 8: Its address is file:other.pdf\n`;
+    const result = { verdict, kept: [], keySource: undefined, papers: { ...papers, missing, areExpected: true } };
+    const { sections } = buildVerifierReport({ ...result, missingPapers }, translatorFor('en'));
+    expect(sections[0]!.lines).toEqual([expect.stringContaining(reason)]);
+  },
+);
 
 it('The verifier reads an export that Windows saved as UTF-16', async () => {
   const lines: string[] = [];

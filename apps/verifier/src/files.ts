@@ -2,6 +2,9 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 
+/** Gets the share of a task that is done, from 0 to 1. */
+export type OnProgress = (share: number) => void;
+
 /** Detects the encoding by the byte order mark. Windows PowerShell saves what a command prints as UTF-16. */
 async function detectEncoding(file: Blob): Promise<string> {
   const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer());
@@ -9,9 +12,9 @@ async function detectEncoding(file: Blob): Promise<string> {
   return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
 }
 
-/** Yields a file's bytes in chunks. It uses a reader, since not all browsers allow `for await` over a stream. */
-async function* readChunks(file: Blob): AsyncGenerator<Uint8Array> {
-  const reader = (file.stream() as ReadableStream<Uint8Array>).getReader();
+/** Yields a stream's bytes in chunks. It uses a reader, since not all browsers allow `for await` over a stream. */
+export async function* readChunks(stream: ReadableStream<Uint8Array>): AsyncGenerator<Uint8Array> {
+  const reader = stream.getReader();
   for (;;) {
     const next = await reader.read();
     if (next.done) return;
@@ -23,12 +26,12 @@ async function* readChunks(file: Blob): AsyncGenerator<Uint8Array> {
 export const readFileStart = async (file: Blob, bytes: number): Promise<string> =>
   new TextDecoder(await detectEncoding(file)).decode(await file.slice(0, bytes).arrayBuffer());
 
-/** The lines of a file that are not empty, without spaces around them. `onProgress` gets the share that was read. */
-export async function* readTrimmedLines(file: Blob, onProgress: (share: number) => void): AsyncGenerator<string> {
+/** The lines of a file that are not empty, without spaces around them. */
+export async function* readTrimmedLines(file: Blob, onProgress: OnProgress): AsyncGenerator<string> {
   const decoder = new TextDecoder(await detectEncoding(file));
   let unfinishedLine = '';
   let bytesRead = 0;
-  for await (const chunk of readChunks(file)) {
+  for await (const chunk of readChunks(file.stream())) {
     const lines = decoder.decode(chunk, { stream: true }).split(/[\r\n]/);
     lines[0] = unfinishedLine + lines[0];
     // The last line may go on in the next chunk.
@@ -42,6 +45,6 @@ export async function* readTrimmedLines(file: Blob, onProgress: (share: number) 
 
 export async function hashChosenFile(file: Blob): Promise<string> {
   const hash = sha256.create();
-  for await (const chunk of readChunks(file)) hash.update(chunk);
+  for await (const chunk of readChunks(file.stream())) hash.update(chunk);
   return bytesToHex(hash.digest());
 }

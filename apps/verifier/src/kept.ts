@@ -17,10 +17,14 @@ export interface Named {
   readonly text: string;
 }
 
+type FileProblem = 'noExport' | 'packed' | 'noEvents';
+type KeyProblem = 'noKey' | 'notKept' | 'twoKeys' | 'otherKey';
+type ArchiveProblem = 'noPassphrase' | 'wrongPassphrase' | 'damagedArchive' | 'tooLarge';
+
 /** A chosen file is unusable, so the check can't begin. The page shows the text `verifier.unusable.<reason>`. */
 export class Unusable extends Error {
   constructor(
-    readonly reason: 'noExport' | 'packed' | 'noEvents' | 'noKey' | 'notKept' | 'twoKeys' | 'otherKey',
+    readonly reason: FileProblem | KeyProblem | ArchiveProblem,
     readonly file: string,
   ) {
     super(reason);

@@ -1,29 +1,21 @@
-// The web worker that checks the chosen files, so that a long check does not freeze the page. It posts its progress as
-// numbers from 0 to 1, and then the report.
+// The web worker that checks the chosen files and writes the views, so that long work does not freeze the page.
 import './without-node/newer-functions';
-import { IntlMessageFormat } from 'intl-messageformat';
-import type { Texts } from '@jointly/languages';
-import { check, type Chosen } from './check';
+import { translatorFor } from '@jointly/languages';
+import { check, type Checked } from './check';
 import { Unusable } from './kept';
-import type { Report } from './report';
+import type { Answer, Chosen, Request } from './messages';
+import { Views } from './pages/views';
 import type { Translate } from './translate';
-
-interface Request extends Chosen {
-  readonly language: string;
-  readonly texts: Texts;
-}
+import { provideTexts } from './without-node/language-files';
 
 declare const self: {
-  postMessage(answer: number | Report): void;
+  postMessage(answer: Answer): void;
   addEventListener(type: 'message', listener: (message: { readonly data: Request }) => void): void;
 };
 
-async function answer({ language, texts, ...chosen }: Request): Promise<Report> {
-  const t: Translate = (key, values) => {
-    const text = texts[key];
-    if (text === undefined) throw new TypeError(`The page has no text for ${key}.`);
-    return new IntlMessageFormat(text, language).format(values) as string;
-  };
+let views: Views | undefined;
+
+async function checkOrExplain(chosen: Chosen, t: Translate): Promise<Checked> {
   try {
     return await check(chosen, t, (share) => self.postMessage(share));
   } catch (error) {
@@ -39,4 +31,19 @@ async function answer({ language, texts, ...chosen }: Request): Promise<Report> 
   }
 }
 
-self.addEventListener('message', ({ data }) => void answer(data).then((report) => self.postMessage(report)));
+async function answer(request: Request): Promise<void> {
+  if (request.is === 'check') {
+    provideTexts(request.textsByLanguage);
+    const t = translatorFor(request.language);
+    views = new Views(await checkOrExplain(request.chosen, t), request.chosen.log.name, t);
+  }
+  if (views) self.postMessage(await views.render(request.is === 'view' ? request.address : ''));
+}
+
+// The page hears of an error only if it is thrown outside a promise.
+const throwToPage = (error: unknown) =>
+  setTimeout(() => {
+    throw error;
+  });
+
+self.addEventListener('message', ({ data }) => void answer(data).catch(throwToPage));

@@ -1,5 +1,6 @@
 // Collects the faults and remarks of a verification in the order of its inputs, also if two threads find them.
 import { pick, sortBy } from 'es-toolkit';
+import type { AssociationId } from '@jointly/kernel';
 import type { Finding, Remark } from './checks/check';
 
 /** The most faults, remarks and other ids that a verdict lists. All faults are counted. */
@@ -20,7 +21,11 @@ export class Findings {
   remarks: NumberedFinding[] = [];
   faultsInAll = 0;
   uncomparedFigureCount = 0;
+  /** How many of all faults may be only consequences of damage. */
+  consequenceCount = 0;
   private inputNumber = 0;
+
+  constructor(private readonly isIntact: (association: AssociationId) => boolean = () => true) {}
 
   beginNextInput(): void {
     this.inputNumber++;
@@ -35,7 +40,9 @@ export class Findings {
 
   addFault({ association, sequence, stream, says }: Finding): void {
     this.faultsInAll++;
-    const finding = { association, sequence, ...(stream && { stream }), says };
+    const followsDamage = !this.isIntact(association);
+    if (followsDamage) this.consequenceCount++;
+    const finding = { association, sequence, ...(stream && { stream }), says, ...(followsDamage && { followsDamage }) };
     if (this.faults.length < maxListed) this.faults.push({ inputNumber: this.inputNumber, finding });
   }
 

@@ -16,8 +16,8 @@ export type AuditInput =
   /** A name that is encrypted in the event before it, in plain text and with the key that decrypts it. */
   | OpenedName
   | ShownFigure
-  /** Something unreadable in the place of an event. */
-  | ({ readonly is: 'unreadable' } & Finding);
+  /** Something unreadable in the place of an event. With `damage`, an event may have been lost here. */
+  | ({ readonly is: 'unreadable'; readonly damage?: 'unreadable' | 'strayName' } & Finding);
 
 /** An input for readers that need no leaves. */
 export type ParsedInput = AuditInput | { readonly is: 'event'; readonly entry: ParsedEntry; readonly fault?: string };

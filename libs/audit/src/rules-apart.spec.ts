@@ -15,8 +15,8 @@ async function verifyApart(lines: readonly string[]) {
   const verification = new Verification(checksBesideRules(), [], key);
   const rules = new RulesApart(true);
   for await (const input of readExport(lines)) {
-    verification.take(input);
-    rules.take(structuredClone(toRulesMessage(input)));
+    const isIntact = verification.take(input);
+    rules.take(structuredClone(toRulesMessage(input, isIntact)));
   }
   return verification.verdict(structuredClone(rules.result()));
 }

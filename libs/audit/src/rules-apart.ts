@@ -1,6 +1,6 @@
 // The check of the rules takes more than half of a verification, so a caller may run it in another thread. The caller
 // turns each input into a message for `RulesApart`, and passes the result to the verdict of all other checks.
-import type { EventPlace } from '@jointly/kernel';
+import { pick } from 'es-toolkit';
 import type { Check, Finding, Remark } from './checks/check';
 import { rules } from './checks/rules';
 import { parseEntry, type ParsedEntry } from './entry';
@@ -12,22 +12,19 @@ import { checkEntry, checkFigure, isForChecks } from './run-checks';
 /** An event is sent as text, which is quicker to parse again than its objects are to copy. */
 type EventMessage = { readonly is: 'event' } & Pick<ParsedEntry, 'sequence' | 'body' | 'isVote'>;
 
-export type RulesMessage =
-  | EventMessage
-  | { readonly is: 'changed'; readonly place: EventPlace }
-  | { readonly is: 'skipped' }
-  | ShownFigure;
+export type RulesMessage = EventMessage | { readonly is: 'skipped' } | ShownFigure;
 
 export interface RulesResult {
   readonly found: FoundSoFar;
   readonly atEnd: readonly (Finding & Remark)[];
 }
 
-export function toRulesMessage(input: AuditInput): RulesMessage {
-  if (input.is === 'shown' && isForChecks(input)) return input;
-  if (input.is !== 'event') return { is: 'skipped' };
-  const { sequence, body, place, isVote } = input.entry;
-  return input.fault === undefined ? { is: 'event', sequence, body, isVote } : { is: 'changed', place };
+/** @param isIntact what `Verification.take` returned for this input */
+export function toRulesMessage(input: AuditInput, isIntact = true): RulesMessage {
+  if (isIntact && input.is === 'shown' && isForChecks(input)) return input;
+  if (!isIntact || input.is !== 'event') return { is: 'skipped' };
+  const { sequence, body, isVote } = input.entry;
+  return { is: 'event', sequence, body, isVote };
 }
 
 /** Reads a body as the end of an export's line. In a forged line, further fields can follow the event. */
@@ -48,11 +45,11 @@ export class RulesApart {
     const { check, findings } = this;
     findings.beginNextInput();
     if (message.is === 'event') checkEntry([check], parseBody(message), findings);
-    if (message.is === 'changed') check.changed?.(message.place);
     if (message.is === 'shown') checkFigure([check], message, findings);
   }
 
   result(): RulesResult {
-    return { found: this.findings, atEnd: this.check.atEnd?.() ?? [] };
+    const found = pick(this.findings, ['faults', 'remarks', 'faultsInAll', 'uncomparedFigureCount']);
+    return { found, atEnd: this.check.atEnd?.() ?? [] };
   }
 }

@@ -88,7 +88,7 @@ function readRow(log: StoredLog, association: AssociationId, row: LogRow): Audit
     // The tree is continued with the recorded leaf, so that it shows whether the other events are unchanged.
     return fault ? { is: 'event', entry: { ...entry, leaf: row.leaf }, fault } : { is: 'event', entry };
   } catch (error) {
-    return { is: 'unreadable', association, sequence: row.sequence, says: damageMessage(error) };
+    return { is: 'unreadable', damage: 'unreadable', association, sequence: row.sequence, says: damageMessage(error) };
   }
 }
 

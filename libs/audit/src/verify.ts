@@ -6,6 +6,7 @@ import { associationBook } from '@jointly/domain';
 import type { Check, Finding } from './checks/check';
 import { ErasureRecordCheck } from './checks/erasure';
 import { hasOtherId, readCheckpoint, type Kept } from './proofs/checkpoint';
+import { Damages, type Damage } from './damage';
 import type { Entry } from './entry';
 import type { ShownFigure } from './figures/figures';
 import { Findings, maxListed } from './findings';
@@ -18,7 +19,7 @@ import { checkEntry, checkFigure, isForChecks } from './run-checks';
 import { StatementCheck } from './statement/check';
 import type { RecomputedStatement } from './statement/lines';
 
-export type { Finding };
+export type { Damage, Finding };
 
 /** The result for an association after all its events were read. */
 export interface Verified {
@@ -41,6 +42,11 @@ export interface Verdict {
   /** The first faults; empty if there are none. */
   readonly faults: readonly Finding[];
   readonly faultsInAll: number;
+  /**
+   * Absent if no line is missing, changed or out of order. Otherwise these are the causes, and `consequences` counts the
+   * faults that may only follow from them. Rights, rules and figures are not checked after the first cause.
+   */
+  readonly damage?: { readonly causes: readonly Damage[]; readonly consequences: number };
   /** What is worth knowing, but is no fault. */
   readonly remarks: readonly Finding[];
   /** Why checkpoints that somebody kept from an earlier day do not match this log. */
@@ -60,11 +66,18 @@ export interface Verdict {
 
 type EventCounts = Omit<Verified, 'association' | 'root' | 'confirmed'>;
 
+function findAssociation(input: AuditInput): AssociationId {
+  if (input.is === 'event') return input.entry.place.association;
+  if (input.is === 'checkpoint') return input.checkpoint.association;
+  return input.is === 'opened' ? input.event.association : input.association;
+}
+
 /** Verifies a log or an export from its first event to its last, without keeping events in memory. */
 export class Verification {
   private readonly roots: Roots;
   private readonly seen = new Map<AssociationId, EventCounts>();
-  private readonly findings = new Findings();
+  private readonly damages = new Damages();
+  private readonly findings = new Findings((association) => this.damages.isIntact(association));
   /** The sequence number of each association's first changed event. */
   private readonly firstChangedSequences = new Map<AssociationId, number>();
   private readonly otherLogIds = new Set<string>();
@@ -85,36 +98,30 @@ export class Verification {
     this.roots = new Roots(kept);
   }
 
-  take(input: AuditInput): void {
+  /** Returns whether the input's log is intact so far. Nothing should be concluded from an input after damage. */
+  take(input: AuditInput): boolean {
     this.findings.beginNextInput();
-    this.period.take(input);
-    this.statements.take(input, this.period.opening);
+    this.damages.take(input);
+    const isIntact = this.damages.isIntact(findAssociation(input));
+    if (isIntact) {
+      this.period.take(input);
+      this.statements.take(input, this.period.opening);
+    }
     // A decrypted name needs no check here. Its key was checked when the name was read.
     if (input.is === 'event') this.takeEvent(input.entry, input.fault);
     if (input.is === 'checkpoint') this.compareCheckpoint(input);
     if (input.is === 'unreadable') this.findings.addFault(input);
-    if (input.is === 'shown' && isForChecks(input)) this.compareFigure(input);
+    if (input.is === 'shown' && isIntact && isForChecks(input)) this.compareFigure(input);
+    return isIntact;
   }
 
   /** @param ofRules the result of `RulesApart`, if it got the same inputs */
   verdict(ofRules?: RulesResult): Verdict {
     if (ofRules) this.findings.merge(ofRules.found);
-    for (const { association, sequence } of this.roots.unsigned())
-      this.findings.addFault({
-        association,
-        sequence,
-        says: 'no checkpoint covers it: the end of this export is missing',
-      });
-    const foundAtEnd = [...(ofRules?.atEnd ?? []), ...this.checks.flatMap((check) => check.atEnd?.() ?? [])];
-    // `addRemark` records a fault unless the remark is `harmless`. `Infinity` lifts the limit on listed remarks.
-    for (const finding of foundAtEnd) this.findings.addRemark(finding, finding, Infinity);
-    const { period, remarks: periodRemarks } = this.period.result();
-    const { statements, remarks: statementRemarks } = this.statements.result();
-    for (const remark of [...periodRemarks, ...statementRemarks]) {
-      const location = pick(remark, ['association', 'sequence', 'stream']);
-      this.findings.addRemark(location, remark);
-    }
-    const { faults, faultsInAll, remarks, uncomparedFigureCount } = this.findings;
+    this.checkEnds(ofRules);
+    const { period, statements } = this.recompute();
+    const { faults, faultsInAll, remarks, uncomparedFigureCount, consequenceCount } = this.findings;
+    const causes = this.damages.listed;
     const figures = this.shownFigureCount - uncomparedFigureCount + (period?.figures.length ?? 0);
     const associations = [...this.seen].map(([association, seen]) => ({
       association,
@@ -130,10 +137,35 @@ export class Verification {
       remarks: remarks.map(({ finding }) => finding),
       unmet: this.roots.unmet(),
       figures,
+      ...(causes.length > 0 && { damage: { causes, consequences: consequenceCount } }),
       ...otherLogIdsField,
       ...(period && { period }),
       ...(statements.length > 0 && { statements }),
     };
+  }
+
+  /** Adds what can only be found after the last event. */
+  private checkEnds(ofRules: RulesResult | undefined): void {
+    for (const { association, sequence } of this.roots.unsigned()) {
+      this.damages.noteOpenEnd(association);
+      const says = 'no checkpoint covers it: the end of this export is missing';
+      this.findings.addFault({ association, sequence, says });
+    }
+    const foundAtEnd = [...(ofRules?.atEnd ?? []), ...this.checks.flatMap((check) => check.atEnd?.() ?? [])];
+    // `addRemark` records a fault unless the remark is `harmless`. `Infinity` lifts the limit on listed remarks.
+    for (const finding of foundAtEnd)
+      if (this.damages.isIntact(finding.association)) this.findings.addRemark(finding, finding, Infinity);
+  }
+
+  /** Compares the period and the statements with the events. Damage would make honest figures look false. */
+  private recompute(): { period: RecomputedPeriod | undefined; statements: readonly RecomputedStatement[] } {
+    const { period, remarks: periodRemarks } = this.period.result();
+    const { statements, remarks: statementRemarks } = this.statements.result();
+    for (const remark of [...periodRemarks, ...statementRemarks]) {
+      const location = pick(remark, ['association', 'sequence', 'stream']);
+      if (this.damages.isIntact(remark.association)) this.findings.addRemark(location, remark);
+    }
+    return this.damages.listed.length > 0 ? { period: undefined, statements: [] } : { period, statements };
   }
 
   /** The number of events that the kept checkpoint confirms. It confirms none if one of them was changed. */
@@ -148,16 +180,19 @@ export class Verification {
     this.roots.add(entry);
     this.count(entry);
     const { association, stream } = entry.place;
+    const location = { association, sequence: entry.sequence, stream };
+    if (fault !== undefined) {
+      this.findings.addFault({ ...location, says: fault });
+      const firstChangedSoFar = this.firstChangedSequences.get(association) ?? Infinity;
+      this.firstChangedSequences.set(association, Math.min(entry.sequence, firstChangedSoFar));
+    }
+    if (!this.damages.isIntact(association)) {
+      const checksOfPlace = this.checks.filter(({ ofPlace }) => ofPlace);
+      return checkEntry(checksOfPlace, entry, this.findings);
+    }
     for (const remark of this.erasureRecords.check(entry, this.key))
-      this.findings.addRemark({ association, sequence: entry.sequence, stream }, remark, Infinity);
-    if (fault === undefined) return checkEntry(this.checks, entry, this.findings);
-    this.findings.addFault({ association, sequence: entry.sequence, stream, says: fault });
-    const firstChangedSoFar = this.firstChangedSequences.get(association) ?? Infinity;
-    this.firstChangedSequences.set(association, Math.min(entry.sequence, firstChangedSoFar));
-    for (const check of this.checks) check.changed?.(entry.place);
-    // The content of a changed event can't be trusted, so only the checks of its place in the log run.
-    const checksOfPlace = this.checks.filter(({ ofPlace }) => ofPlace);
-    checkEntry(checksOfPlace, entry, this.findings);
+      this.findings.addRemark(location, remark, Infinity);
+    checkEntry(this.checks, entry, this.findings);
   }
 
   private compareFigure(figure: ShownFigure): void {
@@ -178,7 +213,9 @@ export class Verification {
       });
     }
     const contradiction = this.roots.contradiction(checkpoint);
-    if (contradiction) this.findings.addFault({ association, sequence: contradiction.from, says: contradiction.says });
+    if (!contradiction) return;
+    this.damages.noteContradiction(association, contradiction.from, size);
+    this.findings.addFault({ association, sequence: contradiction.from, says: contradiction.says });
   }
 
   /** @throws UntrustedNote */

@@ -7,6 +7,7 @@ export { BackupFailed, BackupRuns } from './failure';
 export { findLostLog } from './lost-log';
 export { findLostPapers, findReferences, openAddress, stateOfPaper, type LostPaper } from './lost-papers';
 export type { Manifest } from './manifest';
+export { formatPassphrase } from './passphrase';
 export { findBackup, openPlace } from './places/find';
 export { isBackupName, listStoredBackups } from './places/place';
 export { requireEmptyPlace, restoreBackup } from './restore';

@@ -4,20 +4,9 @@ import { join } from 'node:path';
 import { Encrypter } from 'age-encryption';
 import { readArchive, writeArchive, type Bytes, type Entry } from './archive';
 import { BackupFailed, WrongSecret } from './failure';
+import { formatPassphrase } from './passphrase';
 import { store } from './unpack';
 import { inWorkFolder } from './work-folder';
-
-/**
- * Brings a typed passphrase into its one valid form, hexadecimal digits in groups of four. Letters that look like
- * digits are read as these: "ab1o 9fl2" becomes "AB10-9F12".
- */
-export const formatPassphrase = (text: string): string =>
-  text
-    .toUpperCase()
-    .replaceAll('O', '0')
-    .replaceAll(/[IL]/g, '1')
-    .replaceAll(/[^A-Z\d]/g, '')
-    .replaceAll(/.{4}\B/g, '$&-');
 
 export function writeWithPassphrase(entries: AsyncIterable<Entry>, passphrase: string): Bytes {
   const encrypter = new Encrypter();

@@ -224,18 +224,18 @@ test('Three purchases of 99,000 under a limit of 100,000 give warnings and findi
       const { page, text } = await verify(files.log, undefined, [
         saved({ name: 'offer.pdf', text: paperOf('offer Seed one') }),
       ]);
-      expect(text).toMatch(/^No fault was found\n/);
+      expect(text).toMatch(/^6 papers are missing\. No fault was found in the rest\n[^]*The paper of entry \d+/);
       expect(text).toMatch(
         /signed the log[^]*match your checkpoint[^]*totals that the server showed[^]*1 paper is exactly/,
       );
-      expect(text).toMatch(/What was not checked[^]*6 papers[^]*told the truth/);
+      expect(text).toMatch(/What was not checked[^]*told the truth/);
       expect(await page.locator('main').innerText()).toContain('A verifier from the audited server proves less');
       expect(await axeFaultsOf(page, {})).toEqual([]);
     });
 
     await step('refuses an export with a changed price, and names the entry', async () => {
       const { text } = await verify(changed((log) => log.replace('"amount":"330"', '"amount":"110"')));
-      expect(text).toMatch(/^Refused[^]*Entry \d+ of village: its content was changed/);
+      expect(text).toMatch(/^Refused[^]*Entry \d+ of village was changed after it was recorded/);
     });
 
     await step('refuses a changed signature, a checkpoint of another log, and a changed paper', async () => {

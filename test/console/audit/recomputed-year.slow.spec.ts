@@ -161,14 +161,14 @@ describe('An auditor with a permit for only the second of three years', () => {
   });
 
   it('gets figures that agree with the server’s from the verifier in the browser', async () => {
-    const report = JSON.stringify(await inBrowserVerifier(exported));
+    const report = JSON.stringify((await inBrowserVerifier(exported)).sections);
     expect(report).toMatch(
       /taken as given.*Realised saving: 40.00 ETB. The server agrees.*Balance, Rent and utilities: 40/,
     );
     expect(report).toContain('Part backed by money in the books: 30.00 ETB.');
     const wrong = await inBrowserVerifier(tampered(({ figures }) => (figures.kept += 1)));
     expect(wrong.outcome).toBe('bad');
-    expect(JSON.stringify(wrong)).toContain('kept on time: 4. The server shows 5, which differs by 1.');
+    expect(JSON.stringify(wrong.sections)).toContain('kept on time: 4. The server shows 5, which differs by 1.');
   });
 
   it.each([

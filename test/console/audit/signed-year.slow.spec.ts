@@ -124,7 +124,7 @@ describe('That auditor, once the year is closed,', () => {
 
   it('gets the same from the verifier in the browser', async () => {
     const files = { log: new File([exported], 'year.ndjson'), kept: [], typed: '', papers: [] };
-    const report = JSON.stringify(await check(files, translatorFor('en'), () => {}));
+    const report = JSON.stringify((await check(files, translatorFor('en'), () => {})).sections);
     expect(report).toMatch(/Every line.*signed 12.34 ETB, recomputed 12.34 ETB/);
   });
 

@@ -149,6 +149,14 @@ test('An association takes its archive, and verifies it without the host', async
     expect(readdirSync(work)).toEqual(['archive.age']);
   });
 
+  await step('The command line verifies the file as it is, and says that papers are missing', async () => {
+    writeFileSync(join(work, 'archive.age'), whole);
+    const args = ['dist/apps/cli/src/main.js', 'audit', 'verify', join(work, 'archive.age')];
+    const { status, stdout } = spawnSync(process.execPath, args, { input: `${passphrase}\n`, encoding: 'utf8' });
+    expect([status, stdout]).toEqual([0, expect.stringMatching(/\n\n\d+ papers are missing, as named above\..*\n$/)]);
+    expect(stdout).not.toContain('The signature was not checked');
+  });
+
   await step('The officers’ archive has no vote, nothing erased, and nothing of others', async () => {
     // A killed run has left this.
     mkdirSync(join(work, 'officers.unpacking/papers'), { recursive: true });

@@ -1,6 +1,9 @@
+import { hash } from 'node:crypto';
 import { cpSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { buildSchema, getNamedType } from 'graphql';
+import { archivePath } from '@jointly/console-contract';
+import { openArchive } from '../../../apps/verifier/src/archive/open';
 import { startBucket } from '../../storage/papers/bucket-stand-in';
 import { everyField, writeArguments, type Given } from '../../released/every-field';
 import { Client, eventually, moveClock, proposals, verdict } from '../../support/harness/client';
@@ -157,6 +160,27 @@ it('A supplier’s repeated visits to its bid page add only one version to a ver
     await server.discard();
     store.stop();
   }
+});
+
+it('An opened bid is in the association’s archive, as the text whose hash is the supplier’s receipt', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 3);
+  const { coordinator, approver } = village.by;
+  const purchaseId = await demanded(village);
+  const receipt = await visits(server, await invited(village, purchaseId, [village.supplierId]), '590');
+  await moveClock(server, '2026-01-12T16:00:00Z');
+  for (const officer of [coordinator, approver]) await officer.does('openBids', { purchaseId });
+  await coordinator.doesApproved('allowArchive', {});
+  const download = await (await signedIn(server, coordinator))(`/village/${archivePath.join('/')}`);
+  const { passphrase } = (await coordinator.ask('{ archive { passphrase } }')).archive;
+
+  const archive = await openArchive(new File([await download.arrayBuffer()], 'village.age'), passphrase, () => {});
+
+  const bid = await archive.papers.find(({ name }) => name.endsWith('.txt'))!.text();
+  expect(bid).toContain('"amount":"590"');
+  expect(receipt.replaceAll(/[\s-]/g, '').toLowerCase()).toContain(hash('sha256', bid).slice(0, 12));
+  expect(archive.missingPapers).not.toMatch(/bid:|no intact copy/);
 });
 
 it('Opening sealed bids fails while a bid’s file is missing, and works again after a backup is restored', async () => {

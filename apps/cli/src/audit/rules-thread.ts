@@ -39,8 +39,8 @@ export class RulesThread {
     this.worker.once('message', () => setFlagsFromString(slowHeapGrowth));
   }
 
-  async take(input: AuditInput): Promise<void> {
-    this.messages.push(toRulesMessage(input));
+  async take(input: AuditInput, isIntact: boolean): Promise<void> {
+    this.messages.push(toRulesMessage(input, isIntact));
     if (this.messages.length === batchSize) this.send({ isLast: false });
     if (this.unansweredCount > maxUnanswered) await this.readAnswer();
   }

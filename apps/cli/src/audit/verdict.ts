@@ -31,9 +31,9 @@ export async function reachVerdict(path: string, { kept, key, auditor, onInput }
   const verification = new Verification(thread ? checksBesideRules(auditor) : allChecks(isExport, auditor), kept, key);
   try {
     for await (const input of source('Verifying')) {
-      verification.take(input);
+      const isIntact = verification.take(input);
       onInput(input);
-      await thread?.take(input);
+      await thread?.take(input, isIntact);
     }
     return verification.verdict(await thread?.result());
   } finally {

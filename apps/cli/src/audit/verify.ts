@@ -1,34 +1,31 @@
 // `jointly audit verify` checks a log, an export or a proof. A checkpoint is the signed number and hash of a log's
 // first events. A "kept" checkpoint is one that somebody received earlier: if the log still matches it, nobody has
-// rewritten these events. Most of this file turns the verdict into sentences.
+// rewritten these events.
 import { existsSync, statSync } from 'node:fs';
+import { join } from 'node:path';
 import {
   checkEvent,
   checkGrowth,
-  formatNoteKey,
   hasOtherId,
-  keyUnderId,
+  NamedPapers,
   parseNoteKey,
   provesEvent,
   readCheckpoint,
   readKept,
-  selectReportedPeriod,
   StatementTitles,
   UntrustedNote,
   type AuditInput,
-  type Finding,
   type Kept,
   type NoteKey,
-  type Verdict,
   type Verified,
 } from '@jointly/audit';
 import { ifSet, platform } from '@jointly/kernel';
 import { Failure } from '@jointly/terminal';
-import { Papers } from './papers';
-import { periodInWords } from './period';
-import { statementsInWords } from './statement';
+import { isArchive, withUnpackedLog } from './archive';
+import { hashFolder } from './papers';
 import { readTextOrFile, readArgument } from './read-argument';
 import { reachVerdict } from './verdict';
+import { isWrong, otherIdInWords, resultInWords } from './verdict-words';
 
 interface Options {
   readonly key?: string;
@@ -42,8 +39,9 @@ interface Options {
 /** The exit code if everything could be read and something is wrong. */
 const exitCodeForFaults = 2;
 
-/** Checks a log, an export or a proof, and prints what the result shows and what it does not show. */
+/** Checks a log, an export, an archive or a proof, and prints what the result shows and what it does not show. */
 export async function verify(path: string, options: Options): Promise<void> {
+  if (isArchive(path)) return withUnpackedLog(path, (log) => verify(log, withFilesBeside(log, options)));
   const { key: keyArgument, checkpoint, evidence: folder, permit, json } = options;
   if (folder !== undefined && !existsSync(folder))
     throw new Failure(`There is no folder ${folder}. Give --evidence the folder that has the papers.`);
@@ -53,7 +51,7 @@ export async function verify(path: string, options: Options): Promise<void> {
     return console.log(proofLines.join('\n'));
   }
   const keptCheckpoints = checkpoint.map((text) => readArgument(() => keptCheckpoint(text, key)));
-  const papers = new Papers();
+  const papers = new NamedPapers();
   const titles = new StatementTitles();
   const onInput = (input: AuditInput) => {
     titles.take(input);
@@ -63,18 +61,24 @@ export async function verify(path: string, options: Options): Promise<void> {
   const isExport = statSync(path).isFile();
   if (verdict.associations.length === 0)
     throw new Failure(`There is no event in ${path}. It is empty, or is no export.`);
-  const papersInFolder = folder === undefined ? undefined : await papers.in(folder);
-  const missesKeptCheckpoint = verdict.unmet.length > 0;
-  const hasUnknownPapers = papersInFolder !== undefined && papersInFolder.unknown.length > 0;
-  const isWrong = verdict.faultsInAll > 0 || missesKeptCheckpoint || hasUnknownPapers;
+  const papersInFolder = folder === undefined ? undefined : papers.compare(await hashFolder(folder));
+  const result = { verdict, papers: papersInFolder, titles, isExport, key };
+  const holds = !isWrong(result);
   const looksCutOff = isExport && verdict.associations.every(isUnconfirmedPlatform);
-  if (!isWrong && looksCutOff) throw new Failure(describeCutOffExport(path));
+  if (holds && looksCutOff) throw new Failure(describeCutOffExport(path));
   const lines = json
-    ? [JSON.stringify({ holds: !isWrong, ...verdict, ...ifSet({ papers: papersInFolder }) })]
-    : [...verdictInWords(verdict, titles, isExport, key), ...papersInWords(papersInFolder)];
+    ? [JSON.stringify({ holds, ...verdict, ...ifSet({ papers: papersInFolder }) })]
+    : resultInWords(result);
   for (const line of lines) console.log(line);
-  if (isWrong) process.exitCode = exitCodeForFaults;
+  if (!holds) process.exitCode = exitCodeForFaults;
 }
+
+/** An archive brings a key and papers, which count unless others are given. */
+const withFilesBeside = (log: string, options: Options): Options => ({
+  key: join(log, '../log.key'),
+  evidence: join(log, '../papers'),
+  ...options,
+});
 
 /**
  * Whether this is the installation's own log (`platform`), and no kept checkpoint confirms it. Every export begins with
@@ -128,62 +132,3 @@ function proofInWords(proof: string, [earlier]: readonly string[], key: NoteKey 
     ...(hasOtherId(logId, key, [{ checkpoint: earlierCheckpoint }]) ? otherIdInWords(logId, key) : []),
   ];
 }
-
-/**
- * Yields a note for the case that the key signed a checkpoint of a log with another id than expected.
- * @param logId the id in that checkpoint
- */
-function* otherIdInWords(logId: string, key: NoteKey): Generator<string> {
-  yield 'Note: the log has another id than your key or checkpoint names. Your key signed it, so the log was moved to another store, or this is a copy of it.';
-  yield '  Ask the association whether it moved the log. A checkpoint from a recent receipt shows whether it uses this one.';
-  if (hasOtherId(logId, key))
-    yield `  Other tools and earlier versions need your key under that name: ${formatNoteKey(keyUnderId(logId, key))}`;
-}
-
-function* papersInWords(papers: Awaited<ReturnType<Papers['in']>> | undefined): Generator<string> {
-  if (!papers) return;
-  yield `The folder has ${papers.found.length} of the ${papers.named} papers that events name, unchanged.`;
-  for (const path of papers.unknown) yield `Wrong: no event names ${path}. It was changed, or is another paper.`;
-}
-
-function* verdictInWords(
-  verdict: Verdict,
-  titles: StatementTitles,
-  isExport: boolean,
-  key?: NoteKey,
-): Generator<string> {
-  const { associations, faults, faultsInAll, remarks, unmet, figures, otherLogIds = [] } = verdict;
-  for (const verified of associations) yield* associationInWords(verified);
-  if (key) for (const logId of otherLogIds) yield* otherIdInWords(logId, key);
-  yield* statementsInWords(verdict, titles);
-  const period = selectReportedPeriod(verdict);
-  if (period) yield* periodInWords(period);
-  for (const remark of remarks) yield `Note: ${describeFinding(remark)}`;
-  for (const fault of faults) yield `Wrong: ${describeFinding(fault)}`;
-  if (faultsInAll > faults.length) yield `… and ${faultsInAll - faults.length} more.`;
-  // Each of these says that the log does not match a checkpoint that somebody kept.
-  for (const mismatch of unmet) yield `Wrong: ${mismatch}`;
-  if (faultsInAll + unmet.length > 0) return;
-  const hasHiddenEvents = associations.some(({ association, hidden }) => association !== platform && hidden > 0);
-  const whyHidden = associations.some(({ hidesVotes }) => hidesVotes)
-    ? 'They are marked as votes, which officers don’t get: who voted, and how, is unknown. An auditor’s archive shows them.'
-    : 'A permit in the log leaves them out; --permit checks that it is yours.';
-  yield hasHiddenEvents
-    ? `No fault was found: no event is missing or changed. What hidden events contain could not be checked. ${whyHidden}`
-    : 'No fault was found: no event is missing or changed, everybody was allowed to do what they did, and all amounts add up.';
-  if (figures === 0) yield 'No figures of the server were compared.';
-  if (!isExport) yield 'The signature was not checked, since only exports are signed.';
-  else if (!key) yield 'The signature was not checked. Give the log’s public key with --key.';
-  if (associations.every(({ confirmed }) => confirmed === 0))
-    yield 'A person who has a log can write all of it again. Only a checkpoint that somebody else kept shows that this is the original. Give it with --checkpoint.';
-}
-
-function* associationInWords({ association, events, hidden, first, last, confirmed }: Verified): Generator<string> {
-  const hiddenCount = hidden > 0 ? `, of which ${hidden} are hidden` : '';
-  yield `${association}: ${events} events${hiddenCount}, recorded from ${first} to ${last}.`;
-  if (confirmed > 0)
-    yield `  The first ${confirmed} match the checkpoint that was kept: none of them was changed since then.`;
-}
-
-const describeFinding = ({ association, sequence, stream, says }: Finding): string =>
-  `event ${sequence} of ${association}${stream ? ` (${stream})` : ''}: ${says.replace(/\.$/, '')}.`;

@@ -17,3 +17,7 @@ import 'core-js/modules/es.typed-array.find-last-index.js';
 import 'core-js/modules/es.typed-array.to-reversed.js';
 import 'core-js/modules/es.typed-array.to-sorted.js';
 import 'core-js/modules/es.typed-array.with.js';
+
+// A translator asks for its language's direction, which the verifier does not use.
+const localePrototype = Intl.Locale.prototype as { getTextInfo?: () => object };
+localePrototype.getTextInfo ??= () => ({});

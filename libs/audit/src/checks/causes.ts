@@ -25,7 +25,7 @@ export class Causes {
   private readonly lastCommandIds = new Map<StreamId, string>();
   private readonly incompleteLogs = new Set<AssociationId>();
 
-  /** After a hidden or changed event, any command may have its cause there. */
+  /** After a hidden event, any command may have its cause there. */
   noteGap(association: AssociationId): void {
     this.incompleteLogs.add(association);
   }

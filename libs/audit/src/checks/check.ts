@@ -1,5 +1,5 @@
 // What all checks of a log have in common.
-import type { AssociationId, DomainEvent, EventPlace, RecordedEvent } from '@jointly/kernel';
+import type { AssociationId, DomainEvent, RecordedEvent } from '@jointly/kernel';
 import type { ParsedEntry } from '../entry';
 import type { ShownFigure } from '../figures/figures';
 
@@ -9,6 +9,8 @@ export interface Finding {
   readonly sequence: number;
   readonly stream?: string;
   readonly says: string;
+  /** Set if the log is damaged here or earlier, so that the finding may be only a consequence. */
+  readonly followsDamage?: true;
 }
 
 /**
@@ -26,11 +28,9 @@ export interface Check {
   (entry: ParsedEntry): readonly Remark[];
   /**
    * True if the check looks only at an event's place (its stream, revision and time), and not at its content. Such a
-   * check also runs for events whose content was tampered with.
+   * check goes on after the log was found to be damaged, while the others stop.
    */
   readonly ofPlace?: true;
-  /** Tells the check that the event at this place was tampered with. Its stream can't be trusted from then on. */
-  changed?(place: EventPlace): void;
   /** Compares a figure that a server showed, such as the savings, with the events so far. */
   shown?(figure: ShownFigure): readonly Remark[];
   /** Returns what can only be found after the last event. */

@@ -19,7 +19,7 @@ export function places(): Check {
     streams.set(stream, { revision, recordedAt });
     return remarks;
   };
-  // `ofPlace` means that events whose content was changed are checked too.
+  // `ofPlace` means that the events of a damaged log are checked too.
   return Object.assign(check, { ofPlace: true as const });
 }
 

@@ -32,8 +32,6 @@ export function rules(hasServerFigures: boolean): Check {
   const rights = new Rights(history);
   const causes = new Causes();
   const figures = new Map<AssociationId, Figures>();
-  /** The associations that have a changed event, so that their figures can't be computed. */
-  const associationsWithChangedEvents = new Set<AssociationId>();
   /** The consortia that have hidden votes, each with its association. */
   const withHiddenVotes = new Map<StreamId, AssociationId>();
   const check: Check = (entry) => {
@@ -73,20 +71,11 @@ export function rules(hasServerFigures: boolean): Check {
     }
     return remarks;
   };
-  // The verification calls `changed` for an event that was tampered with, and `shown` for a figure of the server.
-  check.changed = (place) => {
-    rights.dropOpenCommand(place);
-    causes.noteGap(place.association);
-    history.hide(place.stream);
-    associationsWithChangedEvents.add(place.association);
-  };
   check.atEnd = () => rights.finish();
   check.shown = (shownFigure) => {
     const { association, figure, formula } = shownFigure;
     if (!canCompare(shownFigure))
       return [harmless(`version ${formula} of the formula of ${figure} was used, which this build can’t compare`)];
-    if (associationsWithChangedEvents.has(association))
-      return [harmless(`${figure} can’t be compared, since an earlier event was changed`)];
     if (figure === 'results' && [...withHiddenVotes.values()].includes(association))
       return [harmless('the results by joint action can’t be compared, since they count who voted')];
     return compareWithLog(shownFigure, figures.get(association), history);

@@ -122,7 +122,7 @@ export async function* readExport(lines: AsyncIterable<string> | Iterable<string
       yield auditInput;
     } catch (error) {
       lastPosition = { ...lastPosition, sequence: lastPosition.sequence + 1 };
-      yield { is: 'unreadable', ...lastPosition, says: damageMessage(error) };
+      yield { is: 'unreadable', damage: 'unreadable', ...lastPosition, says: damageMessage(error) };
     }
   }
 }
@@ -157,10 +157,11 @@ function readShownFigure(
 
 /** Reads a line with a key, and decrypts the name in `event`, which is the last event before that line. */
 function readName({ id, data }: ParsedLine, event: StoredEvent | undefined, place: Position): AuditInput {
+  if (event?.eventId !== id)
+    return { is: 'unreadable', damage: 'strayName', ...place, says: 'the name after it belongs to another event' };
   try {
-    // `openName` throws if it gets no event, or if the key is wrong.
-    const namedEvent = event?.eventId === id ? event : undefined;
-    return openName(namedEvent, keyFrom(data['/name']));
+    // `openName` throws if the key is wrong.
+    return openName(event, keyFrom(data['/name']));
   } catch {
     return { is: 'unreadable', ...place, says: 'the name beside it is not the one that is sealed in it' };
   }

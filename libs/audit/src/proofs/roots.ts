@@ -53,19 +53,18 @@ export class Roots {
 
   /**
    * Compares the tree so far with a checkpoint, and describes the difference if there is one. `from` is the first event
-   * that may be at fault. A different root is reported only once, since all later roots then differ too.
+   * that may be at fault. A difference is reported only once, since all later checkpoints then differ too.
    */
   contradiction({ association, size, root }: Claim): { readonly from: number; readonly says: string } | undefined {
     const tree = this.trees.get(association) ?? emptyFrontier;
     const from = (this.comparedSizes.get(association) ?? 0) + 1;
+    this.comparedSizes.set(association, Math.max(size, tree.size));
+    const isReportedAlready = this.changed.has(association);
+    const isSame = tree.size === size && base64(calculateTreeRoot(tree)) === base64(root);
+    if (isReportedAlready || isSame) return undefined;
+    this.changed.add(association);
     if (tree.size !== size)
       return { from: tree.size, says: `there are ${tree.size} events here, and ${size} in the checkpoint` };
-    this.comparedSizes.set(association, size);
-    const isReportedAlready = this.changed.has(association);
-    if (isReportedAlready) return undefined;
-    const hasSameRoot = base64(calculateTreeRoot(tree)) === base64(root);
-    if (hasSameRoot) return undefined;
-    this.changed.add(association);
     const says = `one of the events ${from} to ${size} was changed after the checkpoint was made, so later checkpoints can’t be compared`;
     return { from, says };
   }

@@ -63,11 +63,6 @@ export class Rights {
     this.recentStates.keepBefore(event);
   }
 
-  /** Forgets the latest command if a changed event may be part of it. */
-  dropOpenCommand({ association, stream }: ParsedEntry['place']): void {
-    if (this.openGroups.get(association)?.events[0].stream === stream) this.openGroups.delete(association);
-  }
-
   noteUnchecked(sequence: number, { association, type }: RecordedEvent): void {
     const tally = getOrAdd(this.unchecked, association, () => ({ sequence, count: 0, types: new Set<string>() }));
     tally.count++;
