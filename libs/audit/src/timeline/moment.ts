@@ -60,13 +60,9 @@ export class Moment {
   readonly listLines = once((): ResultLine[] => {
     if (!this.isAvailable) return [];
     const { facts, opening } = this.reading;
-    const { memberId, actionId } = this.subject;
-    const givenLines = (opening?.start ? opening.lines : []).filter(
-      ({ enterprise, action }) => (!memberId || enterprise === memberId) && (!actionId || action.id === actionId),
-    );
     const commitments = commitmentLines(this.findObligations(), this.judgedAt);
     const period = { start: opening?.start ?? null, end: later(this.asOf, 1), asOf: this.asOf };
-    const lines = givenLines.concat(facts.listLines(this.upTo, this.subject), commitments);
+    const lines = this.listGivenLines(this.subject).concat(facts.listLines(this.upTo, this.subject), commitments);
     return lines.filter((line) => isInPeriod(line, period));
   });
 
@@ -88,7 +84,7 @@ export class Moment {
       softSaved: ifKnown(row.softSaved),
       participants: ifCounted(row.participants),
       actions: ifCounted(row.actions),
-      kept: ifKnown(row.kept),
+      kept: this.hasUndatedResult(subject) ? unavailable : ifKnown(row.kept),
       ...(memberId && !actionId && { trust: this.calculateTrust(memberId) }),
     };
   }
@@ -99,6 +95,23 @@ export class Moment {
     const time = { asOf: this.judgedAt, midday: findMidday(this.judgedAt, timeZone) };
     const explanation = explainTrust(memberId as EnterpriseId, this.findObligationsOf(memberId), time, this.rules);
     return { ...explanation, asOf: this.asOf };
+  }
+
+  /** The results that the export of a period states, since no event in the period bears on them. */
+  private listGivenLines({ memberId, actionId }: Subject): ResultLine[] {
+    const { opening } = this.reading;
+    return (opening?.start ? opening.lines : []).filter(
+      ({ enterprise, action }) => (!memberId || enterprise === memberId) && (!actionId || action.id === actionId),
+    );
+  }
+
+  /**
+   * A given commitment has its result at the period's end, but not the day from which that was known. On an earlier
+   * day, only one that was kept and is already due is sure to count.
+   */
+  private hasUndatedResult(subject: Subject): boolean {
+    if (this.asOf === this.reading.opening?.asOf) return false;
+    return this.listGivenLines(subject).some(({ at, amounts }) => amounts.due && (at > this.asOf || !amounts.kept));
   }
 
   private calculateTrust(memberId: string): NonNullable<FigureRow['trust']> {

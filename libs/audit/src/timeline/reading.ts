@@ -107,7 +107,10 @@ export class Reading {
     const title = findTitle(event);
     if (title !== undefined) this.titles.set(parseStreamId(stream).id, title);
     const timeZone = findTimeZone(event);
-    if (timeZone) this.founding = { currency: data['currency'] as Currency, timeZone };
+    if (timeZone) {
+      this.founding = { currency: data['currency'] as Currency, timeZone };
+      this.titles.set(event.association, data['name'] as string);
+    }
     if (timeZone || type === 'RulesChanged') this.rules.add(sequence, data['rules'] as AssociationRules);
   }
 

@@ -22,7 +22,7 @@ import { Reading, type Gap } from './reading';
 
 /** Says which moment figures are for. */
 export interface Dated {
-  /** Such as "2026-03-31". */
+  /** Such as "2026-03-31". It is never after the file's last day. */
   readonly day: string;
   /** The last moment of that day, or the last that the file covers. */
   readonly asOf: Instant;
@@ -106,7 +106,7 @@ export class Timeline {
     const memberIds = this.sortByName([...moment.listMembers(), ...linesByMember.keys()]);
     const actionIds = this.sortByName([...linesByAction.keys()]);
     return {
-      ...toDated(day, moment),
+      ...this.toDated(day, moment),
       association: moment.sumUp(),
       members: memberIds.map((memberId) => moment.sumUp({ memberId }, linesByMember.get(memberId) ?? [])),
       actions: actionIds.map((actionId) => moment.sumUp({ actionId }, linesByAction.get(actionId))),
@@ -122,7 +122,7 @@ export class Timeline {
     const monthEnds = months.map((month) => month.toPlainDate({ day: month.daysInMonth }).toString());
     for (const day of [...monthEnds, lastDay]) {
       const moment = this.findMoment(day, subject);
-      yield { ...toDated(day, moment), ...moment.sumUp() };
+      yield { ...this.toDated(day, moment), ...moment.sumUp() };
     }
   }
 
@@ -131,7 +131,7 @@ export class Timeline {
     const [firstDay, lastDay] = oneDay < otherDay ? [oneDay, otherDay] : [otherDay, oneDay];
     const before = this.findMoment(firstDay, subject);
     const after = this.findMoment(lastDay, subject);
-    const days = { before: toDated(firstDay, before), after: toDated(lastDay, after) };
+    const days = { before: this.toDated(firstDay, before), after: this.toDated(lastDay, after) };
     return { days, ...explainDifference(this.reading, { before, after }, subject) };
   }
 
@@ -139,7 +139,7 @@ export class Timeline {
   trustOn(day: string, memberId: string): DayTrust {
     const moment = this.findMoment(day, { memberId });
     const entries = listEntriesByCommitment(this.reading, memberId, moment.upTo);
-    return { ...toDated(day, moment), trust: moment.explainTrust(memberId), entries };
+    return { ...this.toDated(day, moment), trust: moment.explainTrust(memberId), entries };
   }
 
   /** Undefined if the file hides the event, or has none with this number. */
@@ -153,11 +153,18 @@ export class Timeline {
     return opening?.asOf ?? orThrow(time, 'the time of the last event').asOf;
   }
 
+  private get timeZone(): string {
+    return orThrow(this.reading.founding, 'the founding').timeZone;
+  }
+
   /** @throws RangeError if there is no such day */
   private findMoment(day: string, subject?: Subject): Moment {
-    const { timeZone } = orThrow(this.reading.founding, 'the founding');
-    const endOfDay = later(startOfDate(day, timeZone, 1), -1);
+    const endOfDay = later(startOfDate(day, this.timeZone, 1), -1);
     return new Moment(this.reading, earliest(endOfDay, this.lastMoment), subject);
+  }
+
+  private toDated(day: string, { asOf, upTo }: Moment): Dated {
+    return { day: asOf < this.lastMoment ? day : localDay(asOf, this.timeZone), asOf, upTo };
   }
 
   private sortByName(ids: readonly string[]): string[] {
@@ -165,5 +172,3 @@ export class Timeline {
     return uniq(ids.filter(Boolean)).sort((first, second) => nameOf(first).localeCompare(nameOf(second), 'en'));
   }
 }
-
-const toDated = (day: string, { asOf, upTo }: Moment): Dated => ({ day, asOf, upTo });

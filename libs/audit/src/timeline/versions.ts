@@ -34,7 +34,7 @@ export class Versions<Value> {
   }
 
   allUpTo(upTo: number): Value[] {
-    return this.between(0, upTo).map(({ value }) => value);
+    return this.items.slice(0, this.countUpTo(upTo)).map(({ value }) => value);
   }
 
   /** The values after one event and up to another. */

@@ -125,12 +125,15 @@ const millionths = 1_000_000;
 function roundToTotal(weights: readonly Evidence[], side: keyof Evidence, total: string): string[] {
   const values = weights.map((weight) => weight[side]);
   const exactTotal = sum(values);
+  const roundedTotal = Math.round(Number(total) * millionths);
   let exactSoFar = 0;
   let roundedSoFar = 0;
   return values.map((value) => {
     exactSoFar += value;
     const roundedBefore = roundedSoFar;
-    if (value > 0) roundedSoFar = Math.round((exactSoFar / exactTotal) * Number(total) * millionths);
+    // The formula adds in another order, which can tip the total's last digit.
+    const isComplete = exactSoFar === exactTotal;
+    roundedSoFar = isComplete ? roundedTotal : Math.min(roundedTotal, Math.round(exactSoFar * millionths));
     return sixDigits((roundedSoFar - roundedBefore) / millionths);
   });
 }

@@ -16,7 +16,7 @@ export interface FigureTableRow {
 }
 
 export interface FigureTable {
-  /** Fit for the name of a file. */
+  /** Says which table it is. It is fit for the name of a file. */
   readonly id: string;
   readonly title: string;
   /** They say which moment the table is for, and how to read it. */
@@ -48,7 +48,8 @@ export interface FigureColumn {
   readonly read: (row: FigureRow) => SheetCell;
 }
 
-export const toPercent = (share: string): string => new Decimal(share).times(100).toFixed(2, Decimal.ROUND_HALF_UP);
+/** Pages round a reliability down, so that 89.999 % does not look like a good record. */
+export const toPercent = (share: string): string => new Decimal(share).times(100).toFixed(2, Decimal.ROUND_DOWN);
 
 /** Lists the figures that the association, a member or a joint action has. */
 export function listFigureColumns({ t, outline: { currency } }: Wording, { memberId, actionId }: Subject) {
@@ -71,7 +72,7 @@ export function listFigureColumns({ t, outline: { currency } }: Wording, { membe
     column(t('timeline.softSaved', { currency }), (row) => row.softSaved, toAmount),
     !memberId && column(t('audit.field.participants'), (row) => row.participants, countHits),
     !memberId && !actionId && column(t('timeline.members'), (row) => row.participants, countAll),
-    !actionId && column(t('timeline.actions'), (row) => row.actions, Number),
+    !actionId && column(t('recompute.figure.actions'), (row) => row.actions, Number),
     column(t('audit.field.kept'), (row) => row.kept, countHits),
     column(t('recompute.figure.due'), (row) => row.kept, countAll),
     Boolean(memberId) && !actionId && column(t('timeline.trust'), (row) => row.trust, toTrust),

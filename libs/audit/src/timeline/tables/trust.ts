@@ -102,7 +102,7 @@ function listCommitmentCells(wording: Wording, commitment: WeighedCommitment): S
 }
 
 const describeResult = ({ t }: Wording, { result, kind }: WeighedCommitment): string =>
-  result ? t(`memberRecord.results.${result}`, { days: 0, kind }) : t('timeline.noResult');
+  result ? t(`memberRecord.results.${result}`, { days: 0, kind }) : t('timeline.noResult', { kind });
 
 const explainReason = ({ t }: Wording, { uncountedBecause }: WeighedCommitment): SheetCell =>
   uncountedBecause && t(`timeline.reason.${uncountedBecause}`);

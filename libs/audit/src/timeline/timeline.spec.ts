@@ -1,0 +1,58 @@
+import { range } from 'es-toolkit';
+import { translatorFor } from '@jointly/languages';
+import { limitToScope, readExport, Timeline, TimelineTables, unavailable } from '..';
+import { entriesOf, exported, purchase } from '../testing/story-log';
+
+async function read(lines: readonly string[]): Promise<Timeline> {
+  const timeline = new Timeline();
+  for await (const input of readExport(lines)) timeline.take(input);
+  return timeline;
+}
+
+const story = purchase();
+story.pay(story.members[0]!, 100_00);
+const entries = entriesOf(story.world.log);
+const lines = exported(entries);
+const lastFigures = (timeline: Timeline) => timeline.on(timeline.outline()!.lastDay);
+
+describe('The timeline of an export', () => {
+  it('has nothing before the founding, and the last figures on every later day', async () => {
+    const timeline = await read(lines);
+    expect(timeline.on('2000-01-01')).toMatchObject({ upTo: 0, association: { saved: { minor: 0 } }, members: [] });
+    expect(lastFigures(timeline).association).toMatchObject({ actions: 1, participants: { k: story.members.length } });
+    expect(timeline.on('2999-01-01')).toEqual(lastFigures(timeline));
+  });
+
+  it('gives the same figures whatever day was shown before', async () => {
+    const timeline = await read(lines);
+    timeline.on(timeline.outline()!.firstDay);
+    expect(lastFigures(timeline)).toEqual(lastFigures(await read(lines)));
+  });
+
+  it.each([
+    ['missing', (index: number) => lines.toSpliced(index, 1)],
+    ['cut off', (index: number) => lines.with(index, lines[index]!.slice(0, 200))],
+    ['changed', (index: number) => lines.with(index, lines[index]!.replace('"data":{', '"data":{"a":1,'))],
+    ['doubled', (index: number) => lines.toSpliced(index, 0, lines[index]!)],
+  ])('calls the figures unavailable if any line is %s', async (_how, damage) => {
+    for (const index of range(1, entries.length - 1, 3)) {
+      const timeline = await read(damage(index));
+      expect(timeline.outline()?.gap?.because).toBe('DAMAGED');
+      expect(lastFigures(timeline).association).toMatchObject({ saved: unavailable, kept: unavailable });
+    }
+  });
+
+  it('shows no number under a permit that hides what the figures follow from, and says why', async () => {
+    const timeline = await read(exported(entries.map((entry) => limitToScope(entry, { actions: ['purchase_other'] }))));
+    const { lastDay } = timeline.outline()!;
+    const tables = new TimelineTables(timeline, translatorFor('en'));
+    const shown = [...tables.day(lastDay), ...tables.trust(lastDay, story.members[0]!)];
+    const figures = shown.flatMap(({ rows }) => rows.flatMap(({ cells }) => cells.slice(1)));
+    expect(new Set(figures)).toEqual(new Set(['unavailable']));
+    for (const { notes } of shown) expect(notes.join()).toContain('Ask for a permit that covers all joint actions');
+  });
+
+  it('has no outline without an association', async () => {
+    expect((await read(['nonsense'])).outline()).toBeUndefined();
+  });
+});
