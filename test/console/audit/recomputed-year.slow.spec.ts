@@ -77,7 +77,7 @@ describe('An auditor with a permit for only the second of three years', () => {
     await follow('Recompute the year');
     const shown = await text();
     expect(shown).toMatch(/All figures agree.*opening values were taken as given/);
-    expect(shown).toMatch(/Recomputed Server Comparison Realised saving 40\.00 ETB 40\.00 ETB Agrees/);
+    expect(shown).toMatch(/Recomputed Server Comparison Saving as recorded then 40\.00 ETB 40\.00 ETB Agrees/);
     expect(shown).toMatch(/took part 2 2 Agrees.*kept on time 4 4 Agrees.*with a result 6 6 Agrees/);
     expect(shown).toMatch(
       /Bank [-−]685\.18 [-−]525\.18 [-−]525\.18 Agrees.*Rent and utilities 0\.00 40\.00 40\.00 Agrees/,
@@ -163,7 +163,7 @@ describe('An auditor with a permit for only the second of three years', () => {
   it('gets figures that agree with the server’s from the verifier in the browser', async () => {
     const report = JSON.stringify((await inBrowserVerifier(exported)).sections);
     expect(report).toMatch(
-      /taken as given.*Realised saving: 40.00 ETB. The server agrees.*Balance, Rent and utilities: 40/,
+      /taken as given.*Saving as recorded then: 40.00 ETB. The server agrees.*Balance, Rent and utilities: 40/,
     );
     expect(report).toContain('Part backed by money in the books: 30.00 ETB.');
     const wrong = await inBrowserVerifier(tampered(({ figures }) => (figures.kept += 1)));

@@ -141,7 +141,7 @@ test('A new group sees the results of what it did before it was founded', async 
     const [audit] = await signIn(server, village, [auditor]);
     await audit.goto(`${home}/audit`);
     await audit.getByRole('main').getByRole('link', { name: 'Recompute the year' }).first().click();
-    await shows(audit, audit.url(), /All figures agree[^]*Realised saving\s+150\.00\sETB\s+150\.00/);
+    await shows(audit, audit.url(), /All figures agree[^]*Saving as recorded then\s+150\.00\sETB\s+150\.00/);
   });
 });
 

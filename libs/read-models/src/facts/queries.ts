@@ -169,8 +169,9 @@ export class IndicatorQueries {
   }
 
   /** Explains a figure by the numbers of the events that led to facts of these kinds, the earliest first. */
-  async sources(kinds: readonly string[], scope: Scope, page: PageRequest): Promise<Page<number>> {
-    const events = this.selectFacts(scope).select('sequence').distinct().where('fact', 'in', kinds);
+  async sources(kinds: readonly string[], scope: Scope, page: PageRequest, asOf?: Instant): Promise<Page<number>> {
+    const allEvents = this.selectFacts(scope).select('sequence').distinct().where('fact', 'in', kinds);
+    const events = asOf ? allEvents.where('sequence', '<=', await readSequenceAt(this.reader, asOf)) : allEvents;
     return mapPage(await readPage(events, page, { by: 'sequence' }), ({ sequence }) => sequence);
   }
 

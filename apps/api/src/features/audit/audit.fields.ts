@@ -1,11 +1,13 @@
 import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
+import { once } from 'es-toolkit';
 import { checkpointKey, formatNoteKey, shortCheckpoint, signedCheckpoint } from '@jointly/audit';
 import { factsOfFigure } from '@jointly/indicators';
-import { described, enumSchema, type EnterpriseId } from '@jointly/kernel';
+import { described, enumSchema, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { defineDocument, facts, history, historyEntryShape, type HistoryEntry } from '@jointly/read-models';
 import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
+import { DateTime } from '../../core/graphql/types/scalars';
 import { notFound } from '../../core/http/fault';
 import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
@@ -13,6 +15,8 @@ import { pageToConnection, pageRequest } from '../../core/lists/paging';
 import { loadHistoryEntries } from './history';
 import { inspect } from '../../core/rights/inspect';
 import { underPermit } from './log-entry-shapes';
+import { explainTrustAt } from './past-states';
+import { findMoment, trustField, type WithTrust } from './replay.fields';
 
 class HistoryArgs extends PageArgs {
   @Arg(ID, 'A joint action, an enterprise, a supplier, a person, an auditor, or a part of something.')
@@ -53,6 +57,9 @@ class FigureArgs extends PageArgs {
 
   @OptionalArg(ID, 'Of this joint action alone. Absent for all of them.')
   actionId?: string | null;
+
+  @OptionalArg(DateTime, 'What was recorded until then counts. Absent for now.')
+  asOf?: Instant | null;
 }
 
 /** @throws Fault FORBIDDEN */
@@ -62,16 +69,28 @@ export const eventsOfFigure = defineField('Query', 'explanation', {
   args: FigureArgs,
   cost: 600,
   waitsFor: [facts, history],
-  async answer(viewer, args, models): Promise<Connection<HistoryEntry>> {
-    const { figure, enterpriseId, actionId } = args;
+  async answer(viewer, args, models): Promise<Connection<HistoryEntry> & WithTrust> {
+    const { figure, enterpriseId, actionId, asOf = null } = args;
     const visibleScope = await inspect(viewer, { at: 'FIGURES', about: actionId ?? enterpriseId }, models);
     const subject = {
       ...(enterpriseId && { enterprise: enterpriseId as EnterpriseId }),
       ...(actionId && { action: actionId }),
     };
-    const page = await models.indicators.sources(factsOfFigure[figure], subject, pageRequest(args));
-    return pageToConnection({ ...page, entries: await loadHistoryEntries(page.entries, visibleScope, models) });
+    const page = await models.indicators.sources(factsOfFigure[figure], subject, pageRequest(args), asOf ?? undefined);
+    const events = pageToConnection({ ...page, entries: await loadHistoryEntries(page.entries, visibleScope, models) });
+    if (figure !== 'RELIABILITY' || !enterpriseId || actionId) return events;
+    const log = { scope: visibleScope, models };
+    return {
+      ...events,
+      loadTrust: once(async () => explainTrustAt(enterpriseId, await findMoment({ asOf }, log), log)),
+    };
   },
+});
+
+export const trustOfExplanation = defineField(History, 'trust', {
+  ...trustField,
+  description:
+    'For the `explanation` of one enterprise’s whole reliability: each commitment with its weights, as in `Replay.trust`. Null otherwise, and under a permit that hides earlier times or other joint actions.',
 });
 
 const checkpointShape = defineDocument('Checkpoint', 'A signed statement of what the association’s log holds now.', {

@@ -6,12 +6,22 @@ import { omitBy } from 'es-toolkit';
 import { History } from '@jointly/audit';
 import {
   associationStream,
+  findJudgingTime,
+  findMidday,
   groupOfAccount,
   derivePurchasePhase,
   type ActiveAssociation,
   type BulkPurchaseState,
 } from '@jointly/domain';
-import { addUpResults, factsOfFigure, foldFacts, folds, reliability, reliabilityRules } from '@jointly/indicators';
+import {
+  addUpResults,
+  explainTrust,
+  factsOfFigure,
+  foldFacts,
+  folds,
+  reliability,
+  reliabilityRules,
+} from '@jointly/indicators';
 import { orThrow, parseStreamId, type EnterpriseId, type Instant, type StreamId } from '@jointly/kernel';
 import {
   buildBalanceSheet,
@@ -27,6 +37,12 @@ import { eventsUpTo, foldedAtOnce, mostFolded, tooLong } from '../../core/querie
 import { requireAssociation } from '../../core/queries/states';
 import { requireEvent, type VisibleLog } from './log-entries';
 
+/** A time, and the number of the log's last event until then. */
+export interface ReplayMoment {
+  readonly asOf: Instant;
+  readonly upTo: number;
+}
+
 interface StatesAroundEvent {
   readonly before: object;
   readonly after: object;
@@ -38,8 +54,8 @@ interface StatesAroundEvent {
 export interface Replayed {
   /** The numbers of the events that change it. */
   events(page: PageRequest): Promise<Page<number>>;
-  /** Its states before and after one of these events, and at `asOf` if time alone changes it. */
-  around(sequence: number, asOf: Instant): Promise<StatesAroundEvent>;
+  /** Its states before and after one of these events, and at the moment if time alone changes it. */
+  around(sequence: number, moment: ReplayMoment): Promise<StatesAroundEvent>;
   /** Further totals as of the log's event `upTo`. Events that `events` does not list can change these too. */
   totals?(upTo: number, asOf: Instant): Promise<object>;
 }
@@ -138,24 +154,23 @@ export const factKinds = Object.values(factsOfFigure).flat();
 /** Participation, savings and reliability of all members, or of one. */
 export function indicatorsOfAllTimes(log: VisibleLog, enterpriseId?: string | null): Replayed {
   const { models } = log;
-  const { association } = models;
   const subject = enterpriseId ? { enterprise: enterpriseId as EnterpriseId } : {};
   return {
     events: (page) => models.indicators.sources(factKinds, subject, page),
     totals: (upTo) => sumUpResults(subject, upTo, log),
-    async around(sequence, asOf) {
-      const associationStates = await foldStream(associationStream(association), sequence, log);
-      const { rules } = associationStates.after as ActiveAssociation;
+    async around(sequence, { asOf, upTo }) {
+      const time = await models.indicators.time();
+      const rulesAtEvent = await loadRulesAt(sequence, log);
       const pastFigures = new PastFigures();
       const obligations: RecordedFact[] = [];
       const addFact = (fact: RecordedFact): void => {
         pastFigures.take(fact);
         if ('obligation' in fact) obligations.push(fact);
       };
-      const stateAt = (moment: Instant) => {
+      const stateAt = (moment: Instant, rules = rulesAtEvent) => {
         const figures = sumUpFigures(pastFigures.at(moment));
         const reliabilityState = foldFacts(folds.reliability, obligations);
-        const records = reliability.view(reliabilityState, moment, reliabilityRules(rules));
+        const records = reliability.view(reliabilityState, findJudgingTime(moment, time), rules);
         return { ...figures, reliability: toReliabilityRows(records) };
       };
 
@@ -170,9 +185,33 @@ export function indicatorsOfAllTimes(log: VisibleLog, enterpriseId?: string | nu
       facts.filter(({ since }) => since === sequence).forEach(addFact);
       await nextTurn();
       const after = stateAt(recordedAt);
-      return { before, after, atMoment: recordedAt === asOf ? after : stateAt(asOf) };
+      const isAtEvent = recordedAt === asOf && sequence === upTo;
+      return { before, after, atMoment: isAtEvent ? after : stateAt(asOf, await loadRulesAt(upTo, log)) };
     },
   };
+}
+
+/** The rules for reliability that held after an event. */
+async function loadRulesAt(upTo: number, log: VisibleLog) {
+  const { after } = await foldStream(associationStream(log.models.association), upTo, log);
+  return reliabilityRules((after as ActiveAssociation).rules);
+}
+
+/**
+ * A member's trust at a moment, commitment by commitment. It weighs all earlier months of all joint actions, so it is
+ * null under a permit that hides some of them. It is also null before the association's founding.
+ * @throws Fault BAD_USER_INPUT if there are too many facts
+ */
+export async function explainTrustAt(enterpriseId: string, { asOf, upTo }: ReplayMoment, log: VisibleLog) {
+  const { scope, models } = log;
+  if (scope.actions || scope.start || upTo === 0) return null;
+  const enterprise = enterpriseId as EnterpriseId;
+  const facts = await factsUpTo(upTo, models.indicators.facts({ enterprise }, asOf));
+  const obligations = foldFacts(folds.reliability, facts)[enterprise] ?? {};
+  const time = await models.indicators.time();
+  const judgedAt = findJudgingTime(asOf, time);
+  const recordTime = { asOf: judgedAt, midday: findMidday(judgedAt, time.timeZone) };
+  return { ...explainTrust(enterprise, obligations, recordTime, await loadRulesAt(upTo, log)), asOf };
 }
 
 /** @throws Fault BAD_USER_INPUT if there are too many */

@@ -21,8 +21,8 @@ export function booksOfPeriod(log: VisibleLog): Replayed {
   const { scope, models } = log;
   return {
     events: (page) => models.history.events.find({ type: ['ItemPosted'], ...ifSet({ start: scope.start }) }, page),
-    async around(sequence, asOf) {
-      const { before, after } = await booksOfAllTimes(log).around(sequence, asOf);
+    async around(sequence, moment) {
+      const { before, after } = await booksOfAllTimes(log).around(sequence, moment);
       return {
         before: { ...before, accounts: await listAccounts(sequence - 1, log) },
         after: { ...after, accounts: await listAccounts(sequence, log) },

@@ -2,7 +2,9 @@
 import { ID, Int } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { Min } from 'class-validator';
+import { once } from 'es-toolkit';
 import { instantSchema, isWithin } from '@jointly/domain';
+import { trustExplanationShape } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import { described, earliest, instant, nullable, type Instant } from '@jointly/kernel';
 import { accounts, defineDocument, facts } from '@jointly/read-models';
@@ -24,7 +26,9 @@ import {
   indicatorsOfAllTimes,
   actionFromStream,
   readRecordingTime,
+  explainTrustAt,
   type Replayed,
+  type ReplayMoment,
 } from './past-states';
 import { booksOfPeriod, findLastBefore, indicatorsOfPeriod } from './period-states';
 import { recordedFieldShape, shownFields } from './recorded-fields';
@@ -72,7 +76,7 @@ class IndicatorArgs extends MomentArgs {
 const addMilliseconds = (at: Instant, milliseconds: number): Instant => instant(Date.parse(at) + milliseconds);
 
 /** The moment as a time and as the number of the last event until then, both inside the permit. */
-async function findMoment({ asOf, sequence }: MomentArgs, log: VisibleLog) {
+export async function findMoment({ asOf, sequence }: MomentArgs, log: VisibleLog): Promise<ReplayMoment> {
   const { scope, models } = log;
   const requestedTime = sequence ? findEventByNumber(sequence, models)?.recordedAt : asOf;
   const now = models.clock.now();
@@ -83,7 +87,7 @@ async function findMoment({ asOf, sequence }: MomentArgs, log: VisibleLog) {
   const untilMomentInclusive = { end: addMilliseconds(moment, 1) };
   const { entries } = await models.history.events.find(untilMomentInclusive, page);
   const [lastSequence = 0] = entries;
-  return { asOf: moment, last: lastSequence };
+  return { asOf: moment, upTo: lastSequence };
 }
 
 const ifPermitted = (sequence: number | undefined, log: VisibleLog): number | null =>
@@ -105,11 +109,12 @@ async function findEventsAround(subject: Replayed, upTo: number, log: VisibleLog
 
 /** Returns the subject's state at the requested moment, what its last event changed, and the events to step to. */
 async function replay(subject: Replayed, args: MomentArgs, log: VisibleLog) {
-  const { asOf, last: lastSequence } = await findMoment(args, log);
+  const moment = await findMoment(args, log);
+  const { asOf, upTo: lastSequence } = moment;
   const { sequence, previous, next } = await findEventsAround(subject, lastSequence, log);
 
   const statesBeforeFirstEvent: Awaited<ReturnType<Replayed['around']>> = { before: {}, after: {} };
-  const states = sequence ? await subject.around(sequence, asOf) : statesBeforeFirstEvent;
+  const states = sequence ? await subject.around(sequence, moment) : statesBeforeFirstEvent;
   const { before, after, atMoment = after } = states;
   const totals = sequence ? await subject.totals?.(lastSequence, asOf) : {};
   const { fields, cut } = listState({ ...atMoment, ...totals });
@@ -162,9 +167,32 @@ const defineWholeReplay = ({ looksAt, ofAllTimes, ofPeriod, readModel }: WholeRe
       const scope = await inspectPeriod(viewer, { at: looksAt, view: 'REPLAY', about: args.enterpriseId }, models);
       const log = { scope, models };
       const createReplayed = isFull(log.scope) ? ofAllTimes : ofPeriod;
-      return replay(createReplayed(log, args.enterpriseId), args, log);
+      const { enterpriseId } = args;
+      const replayed = await replay(createReplayed(log, enterpriseId), args, log);
+      return {
+        ...replayed,
+        ...(enterpriseId && { loadTrust: once(() => explainTrustAt(enterpriseId, replayed, log)) }),
+      };
     },
   });
+
+/** An answer that can explain a member's trust, which is calculated only if it is asked for. */
+export interface WithTrust {
+  readonly loadTrust?: () => ReturnType<typeof explainTrustAt>;
+}
+
+export const trustField = {
+  type: trustExplanationShape,
+  nullable: true,
+  cost: 100,
+  resolve: ({ loadTrust }: WithTrust) => loadTrust?.() ?? null,
+};
+
+export const trustOfReplay = defineField(replayShape, 'trust', {
+  ...trustField,
+  description:
+    'For the indicators of one member: its reliability, commitment by commitment. Null otherwise, and under a permit that hides earlier times.',
+});
 
 export const replayBooks = defineField('Query', 'replayBooks', {
   description: `The association’s balance sheet and accounts as they were. Under a permit for a period, only members and suppliers have accounts of their own, and earlier income and expenses are one sum. ${underPermit}`,

@@ -22,7 +22,7 @@ import { jointActions } from '../joint-actions/joint-action.fields';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
 import { listClusterActions } from '../programme/cluster-actions';
-import { limitToPermit, permittedMoment, requireScope, visibleFigure } from './permitted-scope';
+import { limitToPermit, permittedMoment, requireScope, requireWholeRecord, visibleFigure } from './permitted-scope';
 import { ScopeArgs } from './scope.args';
 import { listWithheldActions, withoutWithheld } from '../programme/withheld-actions';
 
@@ -131,13 +131,13 @@ class ReliabilityArgs {
 
 export const reliability = defineField('Query', 'reliability', {
   description:
-    'How well an enterprise keeps its commitments, weighed by amount and age. Use `results` instead to show how many commitments were kept.',
+    'How well an enterprise keeps its commitments, weighed by amount and age. Use `results` instead to show how many commitments were kept. An auditor needs a permit for all joint actions and all times.',
   type: reliabilityShape,
   args: ReliabilityArgs,
   cost: 100,
   waitsFor,
   async answer(viewer, { enterpriseId, asOf }, models): Promise<Reliability & LogTime> {
-    await viewer.mustSee(enterpriseId);
+    await requireWholeRecord(viewer, enterpriseId, models);
     if (asOf) {
       const [pastFigure] = await models.records.overTime(enterpriseId as EnterpriseId, [asOf]);
       return orThrow(pastFigure, 'the reliability at the requested time');

@@ -38,6 +38,17 @@ export async function requireScope(person: Viewer, args: ScopeArgs, models: Read
   return scope;
 }
 
+/**
+ * Checks that the viewer may see a figure of an enterprise that follows from all its joint actions at all times. An
+ * auditor's look is recorded.
+ * @throws Fault NOT_FOUND
+ */
+export async function requireWholeRecord(viewer: Viewer, enterpriseId: string, models: ReadModels): Promise<void> {
+  const needsPermit = viewer.permit && isFull(viewer.permit.scope) && !(await viewer.sees(enterpriseId));
+  if (needsPermit) await inspect(viewer, { at: 'FIGURES', about: enterpriseId }, models);
+  else await viewer.mustSee(enterpriseId);
+}
+
 /** Returns the end of an auditor's permit, after which everything is hidden. Undefined if no permit applies. */
 function findPermitEnd({ permit, seesTotals, isAuditing }: Viewer): Instant | undefined {
   const seesTotalsByRole = seesTotals && !isAuditing;

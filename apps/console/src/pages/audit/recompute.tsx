@@ -148,8 +148,8 @@ function LaterResults({ period, reported }: { readonly period: ReplayedPeriod; r
       <p>{t('recompute.later.why')}</p>
       <Facts
         of={[
-          [t('recompute.figure.saved'), saved],
-          [t('recompute.figure.participants'), describeRatio(visit, participants)],
+          [t('report.saved'), saved],
+          [t('totals.takingPart'), describeRatio(visit, participants)],
           [t('results.trust.kept'), <a href={linkToCommitments(visit, reported)}>{describeRatio(visit, kept)}</a>],
         ]}
       />

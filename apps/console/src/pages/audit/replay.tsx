@@ -14,6 +14,7 @@ import { inAuditFrame, linkWith, type AuditPage, type AuditVisit, type Access } 
 import { ActionChanges, ActionSummary, loadPastAction, type PastAction } from './past-action';
 import { OpeningNotice } from './recompute';
 import { readId, NameSearch, loadSubjects, type Subjects } from './subjects';
+import { TrustCommitments, trustFields, type Trust } from './trust';
 import { readDay, readParameter, readWholeNumber } from '../../address/parameters';
 
 const replayFields = graphql(
@@ -68,10 +69,13 @@ const indicatorsDocument = graphql(
     query ReplayIndicators($enterpriseId: ID, $asOf: DateTime, $sequence: Int) {
       replay: replayIndicators(enterpriseId: $enterpriseId, asOf: $asOf, sequence: $sequence) {
         ...ReplayFields
+        trust {
+          ...TrustFields
+        }
       }
     }
   `,
-  [replayFields],
+  [replayFields, trustFields],
 );
 
 /**
@@ -79,7 +83,10 @@ const indicatorsDocument = graphql(
  * `lastEntry` is the last event up to that moment, and `changes` has the fields that this event changed. `previous` and
  * `next` are the sequence numbers of the neighbouring events. `action` is set if the subject is a joint action.
  */
-type Replay = ResultOf<typeof replayFields> & { readonly action?: PastAction | undefined };
+type Replay = ResultOf<typeof replayFields> & {
+  readonly action?: PastAction | undefined;
+  readonly trust?: Trust | null;
+};
 
 /** Returns the names of the subjects that the viewer may replay, by subject. */
 function buildChoices(
@@ -126,8 +133,27 @@ export const replay: AuditPage = async (visit) => {
   const result = await loadReplay(visit, subject, end);
   if (typeof result === 'string') return showProblem(result);
   const name = orThrow(choices[subject], 'the name of the replayed subject');
-  return showPage(format.field(result.asOf), <PastState subject={subject} name={name} replay={result} />);
+  return showPage(
+    format.field(result.asOf),
+    <>
+      <PastState subject={subject} name={name} replay={withOwnLabels(result, access)} />
+      {subject.startsWith('enterprise_') && result.upTo > 0 && <TrustCommitments of={result.trust} />}
+    </>,
+  );
 };
+
+/**
+ * Under a permit for everything, `jointActions` counts all to which anybody was invited. Elsewhere, "Joint actions" are
+ * those in which somebody took part. So this number gets a label of its own.
+ */
+function withOwnLabels(replay: Replay, { isFull }: Access): Replay {
+  if (!isFull) return replay;
+  const rename = <Named extends { readonly field: string }>(named: Named): Named =>
+    named.field === 'jointActions' ? { ...named, field: 'actionsOffered' } : named;
+  const relabel = (fields: Replay['state']) =>
+    fields.map((row) => ({ ...rename(row), before: row.before.map(rename), after: row.after.map(rename) }));
+  return { ...replay, state: relabel(replay.state), changes: relabel(replay.changes) };
+}
 
 function queryReplay(visit: AuditVisit, subject: string, moment: { asOf: string | null; sequence: number | null }) {
   if (subject === 'books') return visit.query(booksDocument, moment);
