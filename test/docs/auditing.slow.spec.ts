@@ -85,6 +85,7 @@ describe('The audit commands of docs/auditing.md', () => {
         JOINTLY_DATA_DIR: join(directory, 'data'),
         MEMBER: member.data['enterpriseId'] as string,
         PURCHASE: parseStreamId(story.stream).id,
+        DAY: '2026-10-05',
         MOMENT: '2027-01-01',
         NUMBER: String(log.indexOf(member) + 1),
       },
@@ -114,6 +115,7 @@ describe('The audit commands of docs/auditing.md', () => {
     expect(answers).toEqual([
       '',
       expect.stringContaining('none of them was changed since'),
+      expect.stringMatching(/^The association\n[^]*tables.months-[^]*Why the reliability changed[^]*What changed/),
       expect.stringMatching(/ saved .* \(REALISED, against STANDALONE\)[^]* was billed .*\n +GOODS: /),
       expect.stringMatching(/^The balance of .*: [\d.]+ ETB\n +\d+ /),
       expect.stringContaining('"status"'),

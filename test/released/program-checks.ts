@@ -53,6 +53,10 @@ export async function expectSoundArchive(release: Release): Promise<void> {
   expect([status, stderr]).toEqual([0, '']);
   expect(stdout.includes('Do not run the command in README.txt')).toBe(release === '0.7.0');
   const pathOf = (name: string): string => join(folder, name);
+  const figures = ['dist/apps/cli/src/main.js', 'audit', 'figures', join(__dirname, release, 'archive.tar.gz.age')];
+  const { stdout: tables } = spawnSync(process.execPath, figures, options);
+  expect(tables).toMatch(/^The association\n[^]*\nMembers\n/);
+  expect(tables).toBe((await jointly(folder, ['audit', 'figures', pathOf('log.ndjson')])).out);
   await expectNoFault(folder, [pathOf('log.ndjson'), '--key', pathOf('log.key'), '--evidence', pathOf('papers')]);
 }
 

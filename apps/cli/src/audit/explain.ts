@@ -1,13 +1,16 @@
 // `jointly audit explain` recomputes a figure of one enterprise from a log or an export, and prints the events that the
 // figure follows from. These events are called steps. The class `Explained` collects them while the log is read.
-import { Explained, type AskedFigure, type RecomputedPeriod, type Step } from '@jointly/audit';
-import { savings } from '@jointly/indicators';
+import { Explained, type AskedFigure, type ExplainedFigure, type RecomputedPeriod, type Step } from '@jointly/audit';
+import { savings, type Participation } from '@jointly/indicators';
 import { formatFigure, type Money } from '@jointly/kernel';
 import { describeEvent } from '@jointly/read-models';
 import { Failure } from '@jointly/terminal';
 import { figuresInWords, periodHeading } from './period';
 import { savingsInWords, stepLines } from './saving-words';
-import { readUntil } from './source-of';
+import type { Source } from './source';
+import { forEachAuditInput, limitSource, withSource } from './source-of';
+import { printTrust } from './trust';
+import { describeUntil } from './until';
 
 interface Options {
   readonly figure: 'savings' | AskedFigure;
@@ -19,11 +22,17 @@ const advice =
   'Check its id, and the time. An export from the browser has no names. A member’s id begins with “enterprise_”. It ends the address of the member’s page under Audit, Savings, and `audit verify --json` lists the ids of a period.';
 
 /** Prints the savings or another figure of an enterprise, with the events that it follows from. */
-export async function explain(path: string, enterprise: string, { figure, to, json }: Options): Promise<void> {
+export const explain = (path: string, enterprise: string, options: Options): Promise<void> =>
+  withSource(path, async (source) => {
+    await explainFrom(limitSource(source, options.to), enterprise, options);
+    if (!options.json) console.log(describeUntil(options.to));
+  });
+
+async function explainFrom(source: Source, enterprise: string, { figure, json }: Options): Promise<void> {
   // Only enterprises, people and suppliers have names. Where an export lacks a name, the id is printed.
   const nameOf = (id: string) => (/^(enterprise|person|supplier)_/.test(id) ? explained.nameOf(id) : undefined);
   const explained: Explained = new Explained(enterprise, (event) => describeEvent(event, { nameOf }));
-  await readUntil(path, to, 'Calculating', (input) => explained.take(input));
+  await forEachAuditInput(source, 'Calculating', (input) => explained.take(input));
   const { namesakes } = explained;
   if (namesakes.length > 1)
     throw new Failure(`Several enterprises are called ${enterprise}. Give the id of one: ${namesakes.join(', ')}.`);
@@ -32,7 +41,8 @@ export async function explain(path: string, enterprise: string, { figure, to, js
   if (figure === 'savings') printSavings(enterprise, explained, json);
   else if (period && explained.hidden > 0)
     printFigureOfPeriod(figure, enterprise, period, explained.stepsInPeriod(figure), json);
-  else printFigure(figure, enterprise, explained, json);
+  else if (figure === 'reliability') await printTrust(source, requireFigure(figure, enterprise, explained), json);
+  else printFigure(figure, enterprise, requireFigure(figure, enterprise, explained), json);
 }
 
 function printSavings(enterprise: string, explained: Explained, json?: true): void {
@@ -89,8 +99,8 @@ function printFigureOfPeriod(
   console.log([periodHeading(period), ...figures, ...steps.flatMap(stepLines)].join('\n'));
 }
 
-/** Prints a figure that is calculated from all events. @throws Failure if any event is hidden */
-function printFigure(figure: AskedFigure, enterprise: string, explained: Explained, json?: true): void {
+/** Returns a figure that is calculated from all events. @throws Failure if any event is hidden */
+function requireFigure(figure: AskedFigure, enterprise: string, explained: Explained): ExplainedFigure {
   const { hidden } = explained;
   if (hidden > 0)
     throw new Failure(
@@ -98,9 +108,21 @@ function printFigure(figure: AskedFigure, enterprise: string, explained: Explain
     );
   const explanation = explained.figure(figure);
   if (!explanation) throw new Failure(`There is no ${figure} of ${enterprise} up to that time. ${advice}`);
-  if (json) return console.log(JSON.stringify({ figure, ...explanation }));
-  const { value, steps } = explanation;
-  const valueText = figure === 'balance' ? formatFigure(value as Money) : JSON.stringify(value);
-  console.log(`The ${figure} of ${enterprise}: ${valueText}`);
+  return explanation;
+}
+
+function printFigure(figure: AskedFigure, enterprise: string, { value, steps }: ExplainedFigure, json?: true): void {
+  if (json) return console.log(JSON.stringify({ figure, value, steps }));
+  const text =
+    figure === 'balance' ? formatFigure(value as Money) : describeParticipation(value as MemberParticipation);
+  console.log(`The ${figure} of ${enterprise}: ${text}`);
   for (const line of steps.flatMap(stepLines)) console.log(line);
+}
+
+type MemberParticipation = Participation['members'][number] | undefined;
+
+function describeParticipation(member: MemberParticipation): string {
+  if (!member) return 'it is involved in no joint action.';
+  const { invited, responded, committed, tookPart, obligations } = member;
+  return `joint actions to which it was invited: ${invited}, answered: ${responded}, committed: ${committed}, with an obligation met: ${tookPart}. It met ${obligations.k} of ${obligations.n} obligations, on time or late.`;
 }

@@ -4,6 +4,7 @@ import { ForecastReplay, type CheckedForecasts } from '@jointly/audit';
 import { enoughForecasts } from '@jointly/indicators';
 import { Failure } from '@jointly/terminal';
 import { readUntil } from './source-of';
+import { describeUntil } from './until';
 
 /** Prints how well reliability has foretold what members did, for each association of the log. */
 export async function forecasts(path: string, { to, json }: { to?: string; json?: true }): Promise<void> {
@@ -17,7 +18,9 @@ export async function forecasts(path: string, { to, json }: { to?: string; json?
     );
   const { checks } = replay;
   if (checks.length === 0) throw new Failure('There is no association up to that time. Check the time.');
-  const lines = json ? checks.map((check) => JSON.stringify(check)) : checks.flatMap(describeForecasts);
+  const lines = json
+    ? checks.map((check) => JSON.stringify(check))
+    : [...checks.flatMap(describeForecasts), describeUntil(to)];
   for (const line of lines) console.log(line);
 }
 

@@ -1,13 +1,15 @@
 import type { AuditInput } from '@jointly/audit';
+import { isArchive, withUnpackedLog } from './archive';
 import { isInstallation, operatorAccess } from './owner';
 import { openSource, type Source } from './source';
 import { filterUntil } from './until';
 
-/** Opens an export or a data directory, with the operator's keys if they are there. */
-export async function withSource<Result>(path: string, use: (source: Source) => Promise<Result>): Promise<Result> {
+/** Opens an export, an association's archive, or a data directory with the operator's keys if they are there. */
+export async function withSource(path: string, use: (source: Source) => Promise<void>): Promise<void> {
+  if (isArchive(path)) return withUnpackedLog(path, (log) => withSource(log, use));
   const operator = isInstallation(path) ? operatorAccess(path) : undefined;
   try {
-    return await use(await openSource(path, operator));
+    await use(await openSource(path, operator));
   } finally {
     operator?.close();
   }
@@ -24,18 +26,18 @@ export async function forEachAuditInput(
   for await (const input of source(task)) take(input);
 }
 
-/**
- * Opens an export or a data directory, and passes its events and checkpoints to `take`. Events after `to`, which is a
- * time or an event's number, are left out.
- */
-export function readUntil(
+/** Leaves out the events after `to`, which is a time or an event's number. */
+export function limitSource(source: Source, to: string | undefined): Source {
+  return async function* (task) {
+    const isBefore = filterUntil(to);
+    for await (const input of source(task)) if (input.is !== 'event' || isBefore(input.entry)) yield input;
+  };
+}
+
+/** Opens a log, and passes its events up to `to` and its checkpoints to `take`. */
+export const readUntil = (
   path: string,
   to: string | undefined,
   task: string,
   take: (input: AuditInput) => void,
-): Promise<void> {
-  const isBefore = filterUntil(to);
-  return withSource(path, async (source) => {
-    for await (const input of source(task)) if (input.is !== 'event' || isBefore(input.entry)) take(input);
-  });
-}
+): Promise<void> => withSource(path, (source) => forEachAuditInput(limitSource(source, to), task, take));

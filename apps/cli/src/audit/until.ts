@@ -17,6 +17,15 @@ export function filterUntil(to: string | undefined): (entry: Entry) => boolean {
   };
 }
 
+/** Says which moment `--to` stands for. A date alone is easily taken for the end of its day. */
+export function describeUntil(to: string | undefined): string {
+  if (to === undefined) return 'As recorded until the last event of this log.';
+  if (/^\d+$/.test(to)) return `As recorded up to event ${to}.`;
+  const end = parseTime(to);
+  if (!/^\d{4}-\d\d-\d\d$/.test(to)) return `As recorded until ${end}.`;
+  return `As recorded until ${to} began in UTC, so nothing of that day counts. \`jointly audit figures --on ${to}\` shows its end.`;
+}
+
 function parseTime(text: string): Instant {
   try {
     return instant(text);

@@ -2,6 +2,7 @@ import { Command, Option } from 'commander';
 import { printCheckpoint, printKey } from '../audit/checkpoint';
 import { explain } from '../audit/explain';
 import { exportLog } from '../audit/export';
+import { printFigures } from '../audit/figures';
 import { forecasts } from '../audit/forecasts';
 import { printNames } from '../audit/names';
 import { prove } from '../audit/prove';
@@ -10,7 +11,8 @@ import { verify } from '../audit/verify';
 import { dataDirectory } from '../options';
 
 const logHelp = 'an export, or the data directory of an installation';
-const momentHelp = 'a time, or an event’s number; without it, now';
+const anyLogHelp = 'an export, the archive of an association, or the data directory of an installation';
+const momentHelp = 'a time, a date for its first moment in UTC, or an event’s number; without it, now';
 
 /**
  * `jointly audit …` lets auditors check a log without trusting its operator, and lets the operator give them what they
@@ -62,7 +64,7 @@ export const auditCommand = (): Command =>
         .description(
           'write a proof that an event is in the log, or that the log has only grown; it shows no other event',
         )
-        .argument('<log>', logHelp)
+        .argument('<log>', anyLogHelp)
         .argument(
           '<event>',
           'an event by its id, or by association and number, such as reop/615; or the file of a kept checkpoint',
@@ -70,10 +72,11 @@ export const auditCommand = (): Command =>
         .option('--to <file>', 'where to', 'event.tlog-proof')
         .action(prove),
     )
+    .addCommand(figuresCommand())
     .addCommand(
       new Command('explain')
         .description('explain an enterprise’s savings, or another figure, with the events that it follows from')
-        .argument('<log>', logHelp)
+        .argument('<log>', anyLogHelp)
         .argument('<enterprise>', 'the enterprise’s id, or its name if the export has names')
         .addOption(
           new Option('--figure <figure>', 'the figure')
@@ -87,7 +90,7 @@ export const auditCommand = (): Command =>
     .addCommand(
       new Command('forecasts')
         .description('compare the reliability that members had with how they kept their commitments afterwards')
-        .argument('<log>', logHelp)
+        .argument('<log>', anyLogHelp)
         .option('--to <moment>', momentHelp)
         .option('--json', 'print one line of JSON for each association')
         .action(forecasts),
@@ -95,7 +98,7 @@ export const auditCommand = (): Command =>
     .addCommand(
       new Command('replay')
         .description('print what was known of a purchase, an account or anything else at a moment')
-        .argument('<log>', logHelp)
+        .argument('<log>', anyLogHelp)
         .argument('<thing>', 'its id, or the name of its stream')
         .option('--to <moment>', momentHelp)
         .action(replay),
@@ -103,6 +106,25 @@ export const auditCommand = (): Command =>
     .addCommand(
       new Command('names')
         .description('print the id and the name of each enterprise, person and supplier')
-        .argument('<log>', logHelp)
+        .argument('<log>', anyLogHelp)
         .action(printNames),
     );
+
+const figuresCommand = (): Command =>
+  new Command('figures')
+    .description('print tables of savings, participation and reliability, for any day')
+    .argument('<log>', anyLogHelp)
+    .option('--on <day>', 'the day at whose end they stood, such as 2026-03-31; without it, the log’s last day')
+    .option('--compare <day>', 'another day: print both side by side, with what changed')
+    .addOption(new Option('--months', 'print them for the end of each month').conflicts(['on', 'compare']))
+    .option('--member <member>', 'only this member, by its name or id, with each commitment and its entries')
+    .addOption(new Option('--action <action>', 'only this joint action, by its title or id').conflicts('member'))
+    .addOption(
+      new Option(
+        '--entry <number...>',
+        'print these entries instead, with who approved them and their papers',
+      ).conflicts(['on', 'compare', 'months', 'member', 'action']),
+    )
+    .option('--association <id>', 'the association, if the log has several')
+    .option('--csv <folder>', 'save each table as a CSV file in this folder, instead of printing it')
+    .action(printFigures);

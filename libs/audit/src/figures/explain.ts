@@ -11,6 +11,7 @@ import {
   parseStreamId,
   platform,
   systemActor,
+  type AssociationId,
   type EventId,
   type Instant,
   type RecordedEvent,
@@ -41,6 +42,13 @@ export interface Step {
 
 /** What one joint action saved an enterprise at one stage, and the events that show it. */
 export interface ExplainedSaving extends SavingLine {
+  readonly steps: readonly Step[];
+}
+
+/** A figure as the server shows it, with the events that it follows from. */
+export interface ExplainedFigure {
+  readonly association: AssociationId;
+  readonly value: unknown;
   readonly steps: readonly Step[];
 }
 
@@ -169,8 +177,8 @@ export class Explained {
     return Boolean(this.period.opening?.lateEvents?.length);
   }
 
-  /** A figure as the server shows it, with the events that it follows from; undefined if there are none. */
-  figure(name: AskedFigure): { readonly value: unknown; readonly steps: readonly Step[] } | undefined {
+  /** Undefined if no event bears on the figure. */
+  figure(name: AskedFigure): ExplainedFigure | undefined {
     const steps = this.eventsByFigure.get(name);
     if (!steps) return undefined;
     const { association } = orThrow(steps[0], 'the first event of a figure').event;
@@ -182,7 +190,7 @@ export class Explained {
       reliability: reliability[0],
       balance: balances.find(({ account }) => this.isAskedAccount(account))?.balance,
     };
-    return { value: values[name], steps: steps.map((step) => this.describeStep(step)) };
+    return { association, value: values[name], steps: steps.map((step) => this.describeStep(step)) };
   }
 
   get nameOf() {
