@@ -1,6 +1,8 @@
 // Law 8. The server, a rebuilt server, a query at its first and its twentieth use, and an auditor get the same figures.
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { isMatch } from 'es-toolkit/compat';
+import { readExport, Timeline } from '@jointly/audit';
 import { testAssociation } from '@jointly/domain/testing';
 import { formatMoney } from '@jointly/kernel';
 import { caughtUp } from '../../../support/harness/caught-up';
@@ -12,6 +14,7 @@ import { addUpResultLines, withFigures } from '../figures';
 import { resultsStartAt } from '../founding';
 import type { Play } from '../play';
 import { requireSame, requireThat, type Law } from './law';
+import { chooseDays } from './past-days';
 
 /** Turns "saved dues" into the GraphQL selection "saved { amount } dues { amount }". */
 const selectAmounts = (names: string): string => names.replace(/\w+/g, '$& { amount }');
@@ -40,7 +43,7 @@ export const everyReader: Law = {
       const first = await askServer(directory, query, 20);
       // Figures are judged at the last event. In the fork, that is the reader’s login, which can be days later.
       await compareWithPlay(first.results.total, played.play);
-      await audit(directory);
+      await compareTrust(directory, await audit(directory), played.history.seed);
       await runCommandLine(directory, 'projections', 'rebuild');
       requireSame('The rebuilt server', await askServer(directory, query, 1), first);
     } finally {
@@ -74,11 +77,41 @@ async function compareWithPlay(shown: Record<'saved' | 'kept' | 'actions', unkno
 }
 
 /** The export has the hashes of the server's figures. The verifier computes them again from the events. */
-async function audit(directory: string): Promise<void> {
+async function audit(directory: string): Promise<string> {
   const file = join(directory, 'export.ndjson');
   await runCommandLine(directory, 'audit', 'export', testAssociation, '--to', file);
   requireThat(readFileSync(file, 'utf8').includes('"id":"results/'), 'The export has no results to compare.');
   await runCommandLine(directory, 'audit', 'verify', file);
+  return file;
+}
+
+const trustFields = `trust {
+  asOf expected keptWeight brokenWeight
+  commitments { lineId dueAt metAt daysLate result keptWeight brokenWeight uncountedBecause }
+}`;
+
+/** Requires that the export, `explanation` and `replayIndicators` give the same commitments on random days. */
+async function compareTrust(directory: string, file: string, seed: number): Promise<void> {
+  const timeline = new Timeline();
+  for await (const input of readExport(readFileSync(file, 'utf8').trim().split('\n'))) timeline.take(input);
+  const server = await SpawnedServer.here(directory);
+  try {
+    await caughtUp(server);
+    const client = await Client.of(server, reader, testAssociation);
+    for (const day of chooseDays(timeline, seed))
+      for (const memberId of timeline.outline()?.memberIds ?? []) {
+        const { asOf, trust } = timeline.trustOn(day, memberId);
+        const filter = `enterpriseId: "${memberId}", asOf: "${asOf}"`;
+        const { explanation, replayIndicators } = await client.ask(`{
+          explanation(figure: RELIABILITY, first: 1, ${filter}) { ${trustFields} }
+          replayIndicators(${filter}) { ${trustFields} } }`);
+        requireSame(`The replay of ${memberId} on ${day}`, replayIndicators, explanation);
+        const says = `The export gives ${JSON.stringify(trust)}, and the server ${JSON.stringify(explanation.trust)}.`;
+        requireThat(isMatch(trust, explanation.trust), says);
+      }
+  } finally {
+    await server.stop();
+  }
 }
 
 async function runCommandLine(directory: string, ...args: string[]): Promise<void> {

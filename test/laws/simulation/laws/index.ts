@@ -17,6 +17,7 @@ import { mendedMistake } from './mended-mistake';
 import { noDeadEnd } from './no-dead-end';
 import { ownFirm } from './own-firm';
 import { partsAddUp } from './parts-add-up';
+import { pastDays } from './past-days';
 import { periodReplay } from './period-replay';
 import { pocket } from './pocket';
 import { recordedAgain } from './recorded-again';
@@ -53,6 +54,7 @@ export const laws: readonly Law[] = [
   allIsListed,
   startingOver,
   storedTotals,
+  pastDays,
   everyReader,
   periodReplay,
   accountExcerpts,
