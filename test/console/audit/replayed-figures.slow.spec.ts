@@ -104,6 +104,14 @@ describe('An auditor with a permit for everything', () => {
     },
   );
 
+  it.each(['day=2020-01-01', 'entry=1', 'entry=2'])(
+    'sees no commitments before there are any, at %s',
+    async (moment) => {
+      await page.goto(`${server.url}/village/audit/replay?of=${lateMember}&${moment}`);
+      expect(await text()).toMatch(/Nothing was recorded until [^.]*$/);
+    },
+  );
+
   it.each([
     ['all times', '2026-01-01', '2028-01-20', ['replay?of=indicators', 'savings']],
     ['a year with a late invoice', '2027-01-01', '2027-12-31', []],

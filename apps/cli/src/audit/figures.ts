@@ -43,7 +43,7 @@ function buildSuffix({ lastDay }: Outline, { on = lastDay, compare, member, acti
 }
 
 function requireDay(day: string): void {
-  const isDay = /^\d{4}-\d\d-\d\d$/.test(day) && attempt(() => startOfDate(day, 'UTC', 2))[1];
+  const isDay = /^\d{4}-\d\d-\d\d$/.test(day) && attempt(() => startOfDate(day, 'UTC'))[1];
   if (!isDay) throw new Failure(`${day} is no day. Write it like this: 2026-03-31.`);
 }
 

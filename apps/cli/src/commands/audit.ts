@@ -10,8 +10,7 @@ import { replay } from '../audit/replay';
 import { verify } from '../audit/verify';
 import { dataDirectory } from '../options';
 
-const logHelp = 'an export, or the data directory of an installation';
-const anyLogHelp = 'an export, the archive of an association, or the data directory of an installation';
+const logHelp = 'an export, the archive of an association, or the data directory of an installation';
 const momentHelp = 'a time, a date for its first moment in UTC, or an event’s number; without it, now';
 
 /**
@@ -64,7 +63,7 @@ export const auditCommand = (): Command =>
         .description(
           'write a proof that an event is in the log, or that the log has only grown; it shows no other event',
         )
-        .argument('<log>', anyLogHelp)
+        .argument('<log>', logHelp)
         .argument(
           '<event>',
           'an event by its id, or by association and number, such as reop/615; or the file of a kept checkpoint',
@@ -76,7 +75,7 @@ export const auditCommand = (): Command =>
     .addCommand(
       new Command('explain')
         .description('explain an enterprise’s savings, or another figure, with the events that it follows from')
-        .argument('<log>', anyLogHelp)
+        .argument('<log>', logHelp)
         .argument('<enterprise>', 'the enterprise’s id, or its name if the export has names')
         .addOption(
           new Option('--figure <figure>', 'the figure')
@@ -90,7 +89,7 @@ export const auditCommand = (): Command =>
     .addCommand(
       new Command('forecasts')
         .description('compare the reliability that members had with how they kept their commitments afterwards')
-        .argument('<log>', anyLogHelp)
+        .argument('<log>', logHelp)
         .option('--to <moment>', momentHelp)
         .option('--json', 'print one line of JSON for each association')
         .action(forecasts),
@@ -98,7 +97,7 @@ export const auditCommand = (): Command =>
     .addCommand(
       new Command('replay')
         .description('print what was known of a purchase, an account or anything else at a moment')
-        .argument('<log>', anyLogHelp)
+        .argument('<log>', logHelp)
         .argument('<thing>', 'its id, or the name of its stream')
         .option('--to <moment>', momentHelp)
         .action(replay),
@@ -106,14 +105,14 @@ export const auditCommand = (): Command =>
     .addCommand(
       new Command('names')
         .description('print the id and the name of each enterprise, person and supplier')
-        .argument('<log>', anyLogHelp)
+        .argument('<log>', logHelp)
         .action(printNames),
     );
 
 const figuresCommand = (): Command =>
   new Command('figures')
     .description('print tables of savings, participation and reliability, for any day')
-    .argument('<log>', anyLogHelp)
+    .argument('<log>', logHelp)
     .option('--on <day>', 'the day at whose end they stood, such as 2026-03-31; without it, the log’s last day')
     .option('--compare <day>', 'another day: print both side by side, with what changed')
     .addOption(new Option('--months', 'print them for the end of each month').conflicts(['on', 'compare']))

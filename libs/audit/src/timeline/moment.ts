@@ -125,7 +125,9 @@ export class Moment {
   }
 
   private get rules() {
-    return reliabilityRules(orThrow(this.reading.rules.at(Math.max(1, this.upTo)), 'the rules'));
+    const { rules } = this.reading;
+    // Before the founding there are no commitments, so any rules will do.
+    return reliabilityRules(orThrow(rules.at(this.upTo) ?? rules.at(), 'the rules'));
   }
 
   /** Members take part in a consortium by voting, so a hidden ballot leaves their participation unknown. */

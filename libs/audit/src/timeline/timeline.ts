@@ -3,16 +3,7 @@
 import { range, uniq } from 'es-toolkit';
 import { localTime, startOfDate } from '@jointly/domain';
 import { kindOfAction, type TrustExplanation } from '@jointly/indicators';
-import {
-  earliest,
-  groupBy,
-  later,
-  localDay,
-  orThrow,
-  type AssociationId,
-  type Currency,
-  type Instant,
-} from '@jointly/kernel';
+import { groupBy, later, localDay, orThrow, type AssociationId, type Currency, type Instant } from '@jointly/kernel';
 import type { AuditInput } from '../input';
 import { explainDifference, listEntriesByCommitment, type BeforeAndAfter, type Difference } from './difference';
 import type { TimelineEntry } from './entries';
@@ -159,8 +150,9 @@ export class Timeline {
 
   /** @throws RangeError if there is no such day */
   private findMoment(day: string, subject?: Subject): Moment {
-    const endOfDay = later(startOfDate(day, this.timeZone, 1), -1);
-    return new Moment(this.reading, earliest(endOfDay, this.lastMoment), subject);
+    const { lastMoment, timeZone } = this;
+    const isOver = day < localDay(lastMoment, timeZone);
+    return new Moment(this.reading, isOver ? later(startOfDate(day, timeZone, 1), -1) : lastMoment, subject);
   }
 
   private toDated(day: string, { asOf, upTo }: Moment): Dated {

@@ -41,14 +41,14 @@ describe('The explanation of a reliability', () => {
     expect(commitment).toMatchObject({ metAt: fifteenth(2), daysLate: 31, keptWeight: '0.000000' });
   });
 
-  it('has weights that add up to the formula’s two sums for any bills', () => {
+  it('has weights that add up to the formula’s two sums for any bills', async () => {
     const late = fc.oneof(fc.integer({ min: 0, max: 120 }), fc.constantFrom('never' as const, 'open' as const));
     const anyBill = fc.record({
       month: fc.integer({ min: -30, max: 6 }),
       minor: fc.integer({ min: 1, max: 1e9 }),
       late,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(anyBill, { maxLength: 40 }), (billList) => {
         const facts = bills(...billList);
         const { commitments } = explain(facts);

@@ -2,7 +2,7 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { isMatch } from 'es-toolkit/compat';
-import { readExport, Timeline } from '@jointly/audit';
+import { readExport, Timeline, unavailable } from '@jointly/audit';
 import { testAssociation } from '@jointly/domain/testing';
 import { formatMoney } from '@jointly/kernel';
 import { caughtUp } from '../../../support/harness/caught-up';
@@ -107,7 +107,7 @@ async function compareTrust(directory: string, file: string, seed: number): Prom
           replayIndicators(${filter}) { ${trustFields} } }`);
         requireSame(`The replay of ${memberId} on ${day}`, replayIndicators, explanation);
         const says = `The export gives ${JSON.stringify(trust)}, and the server ${JSON.stringify(explanation.trust)}.`;
-        requireThat(isMatch(trust, explanation.trust), says);
+        requireThat(trust !== unavailable && isMatch(trust, explanation.trust), says);
       }
   } finally {
     await server.stop();

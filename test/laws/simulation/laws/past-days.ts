@@ -81,7 +81,7 @@ async function compareTrust(timeline: Timeline, day: string, { records }: Server
   for (const { memberId = '', trust: inRow } of timeline.on(day).members) {
     const { asOf, trust } = timeline.trustOn(day, memberId);
     if (trust === unavailable) return requireThat(false, `The trust of ${memberId} is unavailable on ${day}.`);
-    requireSame(`The row of ${memberId} on ${day}`, inRow, { expected: trust.expected });
+    requireSame(`The row of ${memberId} on ${day}`, [inRow], [{ expected: trust.expected }]);
     checkWeights(trust);
     const [shown] = await records.overTime(memberId as EnterpriseId, [asOf]);
     // This query applies today's rules to every day.
@@ -98,7 +98,7 @@ async function compareTrust(timeline: Timeline, day: string, { records }: Server
 function checkWeights({ enterpriseId, asOf, commitments, ...sums }: TrustExplanation): void {
   for (const side of ['keptWeight', 'brokenWeight'] as const) {
     const total = sumBy(commitments, (commitment) => Number(commitment[side])).toFixed(6);
-    requireSame(`The ${side} of ${enterpriseId} at ${asOf}`, total, sums[side]);
+    requireSame(`The ${side} of ${enterpriseId} at ${asOf}`, [total], [sums[side]]);
   }
   for (const commitment of commitments) {
     const { uncountedBecause, keptWeight, brokenWeight, result } = commitment;

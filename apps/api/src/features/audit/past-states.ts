@@ -191,20 +191,21 @@ export function indicatorsOfAllTimes(log: VisibleLog, enterpriseId?: string | nu
   };
 }
 
-/** The rules for reliability that held after an event. */
+/** The rules for reliability that held after an event. Before the founding, any rules will do. */
 async function loadRulesAt(upTo: number, log: VisibleLog) {
   const { after } = await foldStream(associationStream(log.models.association), upTo, log);
-  return reliabilityRules((after as ActiveAssociation).rules);
+  const { rules } = after as Partial<ActiveAssociation>;
+  return reliabilityRules(rules ?? (await log.models.indicators.time()).rules);
 }
 
 /**
  * A member's trust at a moment, commitment by commitment. It weighs all earlier months of all joint actions, so it is
- * null under a permit that hides some of them. It is also null before the association's founding.
+ * null under a permit that hides some of them.
  * @throws Fault BAD_USER_INPUT if there are too many facts
  */
 export async function explainTrustAt(enterpriseId: string, { asOf, upTo }: ReplayMoment, log: VisibleLog) {
   const { scope, models } = log;
-  if (scope.actions || scope.start || upTo === 0) return null;
+  if (scope.actions || scope.start) return null;
   const enterprise = enterpriseId as EnterpriseId;
   const facts = await factsUpTo(upTo, models.indicators.facts({ enterprise }, asOf));
   const obligations = foldFacts(folds.reliability, facts)[enterprise] ?? {};

@@ -137,7 +137,9 @@ export const replay: AuditPage = async (visit) => {
     format.field(result.asOf),
     <>
       <PastState subject={subject} name={name} replay={withOwnLabels(result, access)} />
-      {subject.startsWith('enterprise_') && result.upTo > 0 && <TrustCommitments of={result.trust} />}
+      {subject.startsWith('enterprise_') && result.trust?.commitments.length !== 0 && (
+        <TrustCommitments of={result.trust} />
+      )}
     </>,
   );
 };

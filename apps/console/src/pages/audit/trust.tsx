@@ -56,8 +56,8 @@ function describeFormula(visit: MemberVisit, { asOf, expected, keptWeight, broke
 
 function listColumns(visit: MemberVisit, trust: Trust): TableColumns<Commitment> {
   const { t } = visit;
-  const weightColumn = (name: 'keptWeight' | 'brokenWeight') => ({
-    label: t(`timeline.${name}`),
+  const weightColumn = (name: 'keptWeight' | 'brokenWeight', label: string) => ({
+    label,
     value: (commitment: Commitment) => Number(commitment[name]),
     cell: (commitment: Commitment) => formatWeight(visit, commitment[name]),
     total: formatWeight(visit, trust[name]),
@@ -78,8 +78,8 @@ function listColumns(visit: MemberVisit, trust: Trust): TableColumns<Commitment>
       note: ({ uncountedBecause }) => uncountedBecause && t(`timeline.reason.${uncountedBecause}`),
       place: 'key',
     },
-    for: weightColumn('keptWeight'),
-    against: weightColumn('brokenWeight'),
+    for: weightColumn('keptWeight', t('timeline.keptWeight')),
+    against: weightColumn('brokenWeight', t('timeline.brokenWeight')),
   };
 }
 

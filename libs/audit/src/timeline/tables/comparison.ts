@@ -36,7 +36,7 @@ function tabulateSides(wording: Wording, { days, before, after }: Comparison, su
   const moments = [days.before, days.after].map((dated) => describeMoment(wording, dated));
   return {
     id: 'two-days',
-    title: t('timeline.table.twoDays', { name: nameSubject(wording, subject) }),
+    title: t('timeline.titleOf.twoDays', { name: nameSubject(wording, subject) }),
     notes: [...moments, ...describeLimits(wording, days.after.upTo)],
     columns: [t('timeline.figure'), days.before.day, days.after.day, t('timeline.difference')],
     rows: listFigureColumns(wording, subject).map(({ label, read }) => ({

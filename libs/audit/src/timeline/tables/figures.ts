@@ -44,7 +44,7 @@ export function tabulateMonths(wording: Wording, subject: Subject): FigureTable 
   const months = [...timeline.overTime(subject)];
   return {
     id: 'months',
-    title: t('timeline.table.months', { name: nameSubject(wording, subject) }),
+    title: t('timeline.titleOf.months', { name: nameSubject(wording, subject) }),
     notes: [t('timeline.atMonthEnds', { timeZone: outline.timeZone }), ...describeLimits(wording, Infinity)],
     columns: [t('timeline.day'), ...columns.map(({ label }) => label)],
     rows: months.map((month) => ({ cells: [{ day: month.day }, ...columns.map((column) => column.read(month))] })),

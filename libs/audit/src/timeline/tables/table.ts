@@ -103,7 +103,7 @@ export function describeLimits({ t, outline }: Wording, upTo: number): string[] 
   const { gap, isPeriod, firstDay, hidesVotes } = outline;
   const notes = [
     isPeriod && t('timeline.limit.period', { day: firstDay }),
-    gap !== undefined && gap.sequence <= upTo && t(`timeline.limit.${gap.because}`, { entry: `${gap.sequence}` }),
+    gap !== undefined && gap.sequence <= upTo && t(`timeline.gap.${gap.because}`, { entry: `${gap.sequence}` }),
     hidesVotes && t('timeline.limit.votes'),
   ];
   return notes.filter((note) => note !== false);

@@ -12,7 +12,7 @@ type Weights = Pick<WeighedCommitment, 'keptWeight' | 'brokenWeight'>;
 export function tabulateTrust(wording: Wording, day: string, memberId: string): FigureTable {
   const { t, timeline } = wording;
   const { trust, entries, ...dated } = timeline.trustOn(day, memberId);
-  const heading = { id: 'trust', title: t('timeline.table.trust', { name: nameSubject(wording, { memberId }) }) };
+  const heading = { id: 'trust', title: t('timeline.titleOf.trust', { name: nameSubject(wording, { memberId }) }) };
   if (trust === unavailable) return { ...heading, ...explainAbsence(wording, dated) };
   const labels = listCommitmentLabels(wording);
   const rows = trust.commitments.map((commitment) => ({

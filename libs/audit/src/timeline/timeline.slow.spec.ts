@@ -23,6 +23,18 @@ describe('The timeline of an export', () => {
     expect(timeline.on('2999-01-01')).toEqual(lastFigures(timeline));
   });
 
+  it('has tables for every subject on days before, within and after its time', async () => {
+    const timeline = await read(lines);
+    const { firstDay, lastDay, memberIds, actionIds } = timeline.outline()!;
+    const tables = new TimelineTables(timeline, translatorFor('en'));
+    const subjects = [{}, { memberId: memberIds[0] }, { actionId: actionIds[0] }];
+    for (const day of ['0001-01-01', firstDay, lastDay, '9999-12-31']) {
+      const comparisons = subjects.flatMap((subject) => tables.comparison(day, lastDay, subject));
+      for (const { columns, rows } of [...tables.day(day), ...tables.trust(day, memberIds[0]!), ...comparisons])
+        expect(rows.map(({ cells }) => cells.length)).toEqual(rows.map(() => columns.length));
+    }
+  });
+
   it('gives the same figures whatever day was shown before', async () => {
     const timeline = await read(lines);
     timeline.on(timeline.outline()!.firstDay);
