@@ -99,6 +99,11 @@ result.addEventListener('submit', (event) => {
   location.hash = new URLSearchParams(fields).toString();
 });
 
+// A printed verdict has to show what is folded away on the screen.
+addEventListener('beforeprint', () => {
+  for (const folded of result.querySelectorAll<HTMLDetailsElement>('.verdict details')) folded.open = true;
+});
+
 addEventListener('hashchange', () => {
   if (!worker) return;
   // A bar without a value shows that something is going on.

@@ -114,10 +114,12 @@ const describeOtherLogIds = ({ verdict: { otherLogIds = [] } }: Result, t: Trans
   otherLogIds.map((id) => t('verifier.otherId', { id }));
 
 const describeContents = (result: Result, t: Translate): string[] =>
-  listAssociations(result).flatMap(({ association, events, first, last, root }) => [
-    t('verifier.events', { association, events, first: first.slice(0, 10), last: `${last.slice(0, 10)} (UTC)` }),
-    t('verifier.root', { checkpoint: `${events} ${root.slice(0, 32)}` }),
-  ]);
+  listAssociations(result).flatMap(({ association, events, first, last, root }) =>
+    keepLines(
+      t('verifier.events', { association, events, first: first.slice(0, 10), last: `${last.slice(0, 10)} (UTC)` }),
+      !result.verdict.damage && t('verifier.root', { checkpoint: `${events} ${root.slice(0, 32)}` }),
+    ),
+  );
 
 const describeChecked = (result: Result, t: Translate): string[] =>
   keepLines(

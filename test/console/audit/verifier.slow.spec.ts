@@ -104,8 +104,8 @@ describeInBrowser('The offline verifier', () => {
       const [, count] = /(\d+) entries of village/.exec(await press(page, 'Back to the verdict'))!;
       await press(page, /^See savings/);
       await press(page, 'An entry');
-      // The payment was entered and posted, and then the archive was requested and allowed.
-      await page.getByLabel('Entry number').fill(`${Number(count) - 2}`);
+      // Three entries about allowing the archive follow the payment.
+      await page.getByLabel('Entry number').fill(`${Number(count) - 3}`);
       expect(await press(page, 'Show')).toMatch(/1\.23 ETB[^]*Entered by \w+[^]*Approved by \w+[^]*Open the paper/);
       expect(await save(page, 'Save the paper')).toBe(receipt);
     });

@@ -18,7 +18,8 @@ const instantPattern = /\d{4}-\d\d-\d\dT[\d:.]{12}Z/g;
 /** The entry's sentence, with the association's local times. */
 export function describeEntry({ t, timeline, outline }: Visit, entry: TimelineEntry | undefined): string {
   if (!entry) return t('verifier.entry.absent');
-  const nameOf = (id: string) => timeline.nameOf(id) ?? id;
+  // An id stands in for a name that the file lacks. A batch never has a name, and sentences do without it.
+  const nameOf = (id: string) => timeline.nameOf(id) ?? (id.startsWith('batch_') ? undefined : id);
   const { summary } = writeSentence(entry.event, { nameOf, proposal: entry.proposal }, t);
   return summary.replace(instantPattern, (text) => formatTime(text as Instant, outline.timeZone));
 }

@@ -48,7 +48,13 @@ function listOwnTables({ t, outline, address }: Visit, tables: TimelineTables): 
   const dayBeforeFirst = localDay(startOfDate(outline.firstDay, outline.timeZone, -1), outline.timeZone);
   const changes = tables.comparison(dayBeforeFirst, day, subject).filter((table) => table.id === 'changes');
   const title = t(subject.memberId ? 'verifier.table.byAction' : 'verifier.table.byMember');
-  const parts = changes.map((table) => ({ ...table, id: 'parts', title, notes: totals[0]?.notes ?? [] }));
+  const parts = changes.map(({ columns, rows }) => ({
+    id: 'parts',
+    title,
+    notes: totals[0]?.notes ?? [],
+    columns,
+    rows: rows.filter((row) => row.subject),
+  }));
   return [...totals, ...(subject.memberId ? tables.trust(day, id) : []), ...parts];
 }
 
