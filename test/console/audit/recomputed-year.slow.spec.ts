@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { translatorFor } from '@jointly/languages';
 import { check } from '../../../apps/verifier/src/check';
+import { Views } from '../../../apps/verifier/src/pages/views';
 import { caughtUp } from '../../support/harness/caught-up';
 import type { Client } from '../../support/harness/client';
 import { jointly } from '../../support/harness/command-line';
@@ -157,6 +158,14 @@ describe('An auditor with a permit for only the second of three years', () => {
       expect(out).toContain('Commitments kept on time: 4. The server agrees.');
       expect(out).toContain('Balance, BANK: -525.18 ETB (opening -685.18 ETB). The server agrees.');
       expect(code).toBe(0);
+    }
+  });
+
+  it('sees each view of the verifier, in which a member’s trust is called unavailable', async () => {
+    const views = new Views(await inBrowserVerifier(exported), 'year.ndjson', translatorFor('en'));
+    for (const view of ['day', 'months', 'compare']) {
+      expect((await views.render(`#view=${view}`)).html).toContain('<td');
+      expect((await views.render(`#view=${view}&of=${lateMember}`)).html).toContain('unavailable');
     }
   });
 
