@@ -12,6 +12,7 @@ const specs = [
   'savings/savings',
   'participation/participation',
   'reliability/reliability',
+  'reliability/explanation',
   'assets/utilisation',
   'assets/cost-recovery',
 ]
@@ -19,8 +20,8 @@ const specs = [
   .join('\n');
 
 describe('docs/reference/indicators.md', () => {
-  it('has nine examples, one for each family of indicators', () => {
-    expect(examples).toHaveLength(9);
+  it('has ten examples, at least one for each family of indicators', () => {
+    expect(examples).toHaveLength(10);
   });
 
   it('has no computed figure that is not also asserted in a spec', () => {

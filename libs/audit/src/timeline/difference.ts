@@ -13,7 +13,7 @@ export interface BeforeAndAfter<Value> {
 }
 
 /** A part whose figures changed. Without entries, only time has passed: a due date came, for example. */
-export interface ChangedPart extends BeforeAndAfter<FigureRow> {
+interface ChangedPart extends BeforeAndAfter<FigureRow> {
   readonly entries: readonly number[];
 }
 

@@ -29,7 +29,7 @@ const reasonSchema = enumSchema('UncountedReason', 'Why a commitment adds nothin
   UNEARNED: 'It was kept, but its bill is overdue, was missed or is zero.',
 });
 
-export const weighedCommitmentShape = named(
+const weighedCommitmentShape = named(
   'WeighedCommitment',
   'One commitment of a member, and what it adds to the two sums of its reliability.',
   Type.Object({
