@@ -1,7 +1,8 @@
 // The figures of the association, a member or a joint action: on one day, month by month, or on two days.
+import { keyBy } from 'es-toolkit';
 import { TimelineTables, type FigureTable } from '@jointly/audit';
 import { startOfDate } from '@jointly/domain';
-import { localDay } from '@jointly/kernel';
+import { localDay, orThrow } from '@jointly/kernel';
 import { findSubject } from './address';
 import { Charts } from './charts';
 import { Table } from './table';
@@ -36,26 +37,27 @@ function listTables(visit: Visit): FigureTable[] {
   return address.of ? listOwnTables(visit, tables) : tables.day(address.day);
 }
 
-/** The figures of one member or joint action on a day, and what they consist of. */
+/**
+ * The figures of one member or joint action on a day, and what they consist of. All was zero before the first day, so
+ * a comparison with that time has both, without calculating all other members.
+ */
 function listOwnTables({ t, outline, address }: Visit, tables: TimelineTables): FigureTable[] {
-  const { of: id, day } = address;
   const subject = findSubject(address, outline);
-  const totals = tables.day(day).flatMap((table) => {
-    const rows = table.rows.filter((row) => (row.subject?.memberId ?? row.subject?.actionId) === id);
-    return rows.length > 0 ? { ...table, title: t('verifier.table.totals'), rows } : [];
-  });
-  // All was zero before the first day, so the changes since then are the parts of the totals.
   const dayBeforeFirst = localDay(startOfDate(outline.firstDay, outline.timeZone, -1), outline.timeZone);
-  const changes = tables.comparison(dayBeforeFirst, day, subject).filter((table) => table.id === 'changes');
+  const day = address.day < dayBeforeFirst ? dayBeforeFirst : address.day;
+  const comparison = keyBy(tables.comparison(dayBeforeFirst, day, subject), ({ id }) => id);
+  const totals = keepLaterDay(orThrow(comparison['two-days'], 'the table of two days'), t('verifier.table.totals'));
+  const { columns, rows } = orThrow(comparison['changes'], 'the table of changes');
   const title = t(subject.memberId ? 'verifier.table.byAction' : 'verifier.table.byMember');
-  const parts = changes.map(({ columns, rows }) => ({
-    id: 'parts',
-    title,
-    notes: totals[0]?.notes ?? [],
-    columns,
-    rows: rows.filter((row) => row.subject),
-  }));
-  return [...totals, ...(subject.memberId ? tables.trust(day, id) : []), ...parts];
+  const parts = { id: 'parts', title, notes: totals.notes, columns, rows: rows.filter((row) => row.subject) };
+  return [totals, ...(subject.memberId ? tables.trust(day, subject.memberId) : []), parts];
+}
+
+/** A table of two days has a label, both days and their difference. Its first note is about the earlier day. */
+function keepLaterDay({ notes, columns, rows }: FigureTable, title: string): FigureTable {
+  const isKept = (_: unknown, column: number) => column === 0 || column === 2;
+  const keptRows = rows.map(({ cells }) => ({ cells: cells.filter(isKept) }));
+  return { id: 'totals', title, notes: notes.slice(1), columns: columns.filter(isKept), rows: keptRows };
 }
 
 /** The page's script turns this form into an address. */

@@ -39,6 +39,15 @@ describe('The views of the offline verifier', () => {
     expect(await files.at(-1)!.text()).toContain(`\r\n'${title},`);
   });
 
+  it('show the same saving on a member’s own page as in the list of members', async () => {
+    const views = await open(exportWith(''));
+    const [, members] = (await views.render('#view=day')).files;
+    const [totals] = (await views.render(`#view=day&of=${story.members[0]}`)).files;
+    const [, saved] = new RegExp(`^${story.members[0]},([\\d.]+),`, 'm').exec(await members!.text())!;
+    expect(Number(saved)).toBeGreaterThan(0);
+    expect(await totals!.text()).toContain(`\r\nSaved (ETB),${saved}\r\n`);
+  });
+
   it.each(['day=2026-02-30', 'day=x', 'day=0000-01-01', 'day=9999-12-31', 'from=0001-01-01', 'of=nobody', 'entry=-1'])(
     'answer the address with %s',
     async (field) => {
