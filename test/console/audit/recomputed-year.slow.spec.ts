@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { translatorFor } from '@jointly/languages';
 import { check } from '../../../apps/verifier/src/check';
+import { Views } from '../../../apps/verifier/src/pages/views';
 import { caughtUp } from '../../support/harness/caught-up';
 import type { Client } from '../../support/harness/client';
 import { jointly } from '../../support/harness/command-line';
@@ -77,7 +78,7 @@ describe('An auditor with a permit for only the second of three years', () => {
     await follow('Recompute the year');
     const shown = await text();
     expect(shown).toMatch(/All figures agree.*opening values were taken as given/);
-    expect(shown).toMatch(/Recomputed Server Comparison Realised saving 40\.00 ETB 40\.00 ETB Agrees/);
+    expect(shown).toMatch(/Recomputed Server Comparison Saving as recorded then 40\.00 ETB 40\.00 ETB Agrees/);
     expect(shown).toMatch(/took part 2 2 Agrees.*kept on time 4 4 Agrees.*with a result 6 6 Agrees/);
     expect(shown).toMatch(
       /Bank [-−]685\.18 [-−]525\.18 [-−]525\.18 Agrees.*Rent and utilities 0\.00 40\.00 40\.00 Agrees/,
@@ -160,15 +161,23 @@ describe('An auditor with a permit for only the second of three years', () => {
     }
   });
 
+  it('sees each view of the verifier, in which a member’s trust is called unavailable', async () => {
+    const views = new Views(await inBrowserVerifier(exported), 'year.ndjson', translatorFor('en'));
+    for (const view of ['day', 'months', 'compare']) {
+      expect((await views.render(`#view=${view}`)).html).toContain('<td');
+      expect((await views.render(`#view=${view}&of=${lateMember}`)).html).toContain('unavailable');
+    }
+  });
+
   it('gets figures that agree with the server’s from the verifier in the browser', async () => {
-    const report = JSON.stringify(await inBrowserVerifier(exported));
+    const report = JSON.stringify((await inBrowserVerifier(exported)).sections);
     expect(report).toMatch(
-      /taken as given.*Realised saving: 40.00 ETB. The server agrees.*Balance, Rent and utilities: 40/,
+      /taken as given.*Saving as recorded then: 40.00 ETB. The server agrees.*Balance, Rent and utilities: 40/,
     );
     expect(report).toContain('Part backed by money in the books: 30.00 ETB.');
     const wrong = await inBrowserVerifier(tampered(({ figures }) => (figures.kept += 1)));
     expect(wrong.outcome).toBe('bad');
-    expect(JSON.stringify(wrong)).toContain('kept on time: 4. The server shows 5, which differs by 1.');
+    expect(JSON.stringify(wrong.sections)).toContain('kept on time: 4. The server shows 5, which differs by 1.');
   });
 
   it.each([

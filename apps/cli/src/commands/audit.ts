@@ -2,6 +2,7 @@ import { Command, Option } from 'commander';
 import { printCheckpoint, printKey } from '../audit/checkpoint';
 import { explain } from '../audit/explain';
 import { exportLog } from '../audit/export';
+import { printFigures } from '../audit/figures';
 import { forecasts } from '../audit/forecasts';
 import { printNames } from '../audit/names';
 import { prove } from '../audit/prove';
@@ -9,8 +10,8 @@ import { replay } from '../audit/replay';
 import { verify } from '../audit/verify';
 import { dataDirectory } from '../options';
 
-const logHelp = 'an export, or the data directory of an installation';
-const momentHelp = 'a time, or an event’s number; without it, now';
+const logHelp = 'an export, the archive of an association, or the data directory of an installation';
+const momentHelp = 'a time, a date for its first moment in UTC, or an event’s number; without it, now';
 
 /**
  * `jointly audit …` lets auditors check a log without trusting its operator, and lets the operator give them what they
@@ -70,6 +71,7 @@ export const auditCommand = (): Command =>
         .option('--to <file>', 'where to', 'event.tlog-proof')
         .action(prove),
     )
+    .addCommand(figuresCommand())
     .addCommand(
       new Command('explain')
         .description('explain an enterprise’s savings, or another figure, with the events that it follows from')
@@ -106,3 +108,22 @@ export const auditCommand = (): Command =>
         .argument('<log>', logHelp)
         .action(printNames),
     );
+
+const figuresCommand = (): Command =>
+  new Command('figures')
+    .description('print tables of savings, participation and reliability, for any day')
+    .argument('<log>', logHelp)
+    .option('--on <day>', 'the day at whose end they stood, such as 2026-03-31; without it, the log’s last day')
+    .option('--compare <day>', 'another day: print both side by side, with what changed')
+    .addOption(new Option('--months', 'print them for the end of each month').conflicts(['on', 'compare']))
+    .option('--member <member>', 'only this member, by its name or id, with each commitment and its entries')
+    .addOption(new Option('--action <action>', 'only this joint action, by its title or id').conflicts('member'))
+    .addOption(
+      new Option(
+        '--entry <number...>',
+        'print these entries instead, with who approved them and their papers',
+      ).conflicts(['on', 'compare', 'months', 'member', 'action']),
+    )
+    .option('--association <id>', 'the association, if the log has several')
+    .option('--csv <folder>', 'save each table as a CSV file in this folder, instead of printing it')
+    .action(printFigures);
