@@ -117,7 +117,7 @@ export const MeterReadingCorrected = defineEvent(
 
 const taxFields = {
   tax: optional(amountSchema, 'The association’s tax, which `amount` includes. Null if it adds none.'),
-  taxRate: optional(shareSchema, 'The rate of that tax.'),
+  taxRate: optional(shareSchema, 'As the tariff had it when the use was booked, such as 0.19.'),
 };
 
 /** The fields of a bill for a use, in the event and in the booking. */
