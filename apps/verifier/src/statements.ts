@@ -41,6 +41,7 @@ function statementSection(statement: RecomputedStatement, isOfPeriod: boolean, t
 }
 
 export function recomputedSections(verdict: Verdict, t: Translate) {
+  if (verdict.damage) return [];
   const period = selectReportedPeriod(verdict);
   const sections = (verdict.statements ?? []).map((statement) => statementSection(statement, period !== undefined, t));
   if (!period) return sections;

@@ -44,7 +44,8 @@ export interface Verdict {
   readonly faultsInAll: number;
   /**
    * Absent if no line is missing, changed or out of order. Otherwise these are the causes, and `consequences` counts the
-   * faults that may only follow from them. Rights, rules and figures are not checked after the first cause.
+   * faults that may only follow from them. Rights, rules and figures are not checked after the first cause,
+   * and nothing may be concluded from `period` and `statements`.
    */
   readonly damage?: { readonly causes: readonly Damage[]; readonly consequences: number };
   /** What is worth knowing, but is no fault. */
@@ -103,10 +104,8 @@ export class Verification {
     this.findings.beginNextInput();
     this.damages.take(input);
     const isIntact = this.damages.isIntact(findAssociation(input));
-    if (isIntact) {
-      this.period.take(input);
-      this.statements.take(input, this.period.opening);
-    }
+    this.period.take(input);
+    this.statements.take(input, this.period.opening);
     // A decrypted name needs no check here. Its key was checked when the name was read.
     if (input.is === 'event') this.takeEvent(input.entry, input.fault);
     if (input.is === 'checkpoint') this.compareCheckpoint(input);
@@ -157,7 +156,7 @@ export class Verification {
       if (this.damages.isIntact(finding.association)) this.findings.addRemark(finding, finding, Infinity);
   }
 
-  /** Compares the period and the statements with the events. Damage would make honest figures look false. */
+  /** Compares the period and the statements with the events. After damage, honest figures would look like faults. */
   private recompute(): { period: RecomputedPeriod | undefined; statements: readonly RecomputedStatement[] } {
     const { period, remarks: periodRemarks } = this.period.result();
     const { statements, remarks: statementRemarks } = this.statements.result();
@@ -165,7 +164,7 @@ export class Verification {
       const location = pick(remark, ['association', 'sequence', 'stream']);
       if (this.damages.isIntact(remark.association)) this.findings.addRemark(location, remark);
     }
-    return this.damages.listed.length > 0 ? { period: undefined, statements: [] } : { period, statements };
+    return { period, statements };
   }
 
   /** The number of events that the kept checkpoint confirms. It confirms none if one of them was changed. */
@@ -235,8 +234,8 @@ export class Verification {
  * Returns the figures of the period that a report lists. They count only what was recorded in the period. So a statement
  * that was closed later replaces their amounts of money, unless the server's differ.
  */
-export function selectReportedPeriod({ period, statements = [] }: Verdict): RecomputedPeriod | undefined {
-  if (!period) return undefined;
+export function selectReportedPeriod({ period, statements = [], damage }: Verdict): RecomputedPeriod | undefined {
+  if (!period || damage) return undefined;
   const isReplaced = statements.some(({ book, closedAt }) => book === associationBook && closedAt > period.asOf);
   if (!isReplaced) return period;
   return {

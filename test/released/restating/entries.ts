@@ -14,6 +14,7 @@ import {
   committee,
   easyRules,
   etb,
+  hourlyTariff,
   idIn,
   kg,
   memberId,
@@ -23,11 +24,13 @@ import {
   verifier,
 } from '@jointly/domain/testing';
 import {
+  custodian,
   delegateOf,
   paper as evidence,
   SplitStory,
   SugarStory,
   supplierId,
+  tomorrow,
   treasurer,
   type Answer,
 } from '@jointly/domain/testing';
@@ -41,6 +44,7 @@ interface Entry {
 }
 
 const taxRates = { taxRate: '0.07', freightTaxRate: '0.19' };
+const withSalesTax = { association: { salesTax: '0.19' } };
 
 const correcting = (idField: string) => (first: Answer) => ({ corrects: idIn(first, idField) });
 
@@ -102,6 +106,22 @@ export const entries: Readonly<Record<string, (field?: string) => Entry>> = {
     };
     return { story, input: { ...quote, includedTaxRate: '0.19', evidence }, prepareSecond };
   },
+  SetTariff: () => ({
+    story: new AssetStory(withSalesTax),
+    input: { ...hourlyTariff, member: price('50'), taxRate: '0.19', startsAt: daysAfter(morning, 60) },
+    prepareSecond: () => ({ member: price('60'), startsAt: daysAfter(morning, 90) }),
+  }),
+  RecordAssetCost: () => ({
+    story: new AssetStory({ ...withSalesTax, until: 'REGISTERED' }),
+    input: { category: 'MAINTENANCE', variable: false, amount: etb(119), reclaimedTax: etb(19) },
+    prepareSecond: correcting('costId'),
+  }),
+  RecordPastUse: () => ({
+    story: new AssetStory({ rules: { pieces: 20 } }).at(tomorrow(12)),
+    input: { enterpriseId: memberId(1), startsAt: tomorrow(8), endsAt: tomorrow(10), pieces: 5 },
+    actor: custodian,
+    prepareSecond: correcting('bookingId'),
+  }),
   RecordAcquisition: () => ({
     story: new AssetStory(),
     input: { price: etb(600), salvage: etb(0), lifeYears: 5, donated: etb(200), supplierId },

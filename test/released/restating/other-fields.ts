@@ -7,7 +7,8 @@ export const addingMutations = words(`
   callMeeting commissionAsset createAssociation enterExpense enterIncome foundConsortium importPriceList
   importPriceListFile makeOfficerDecision openBulkPurchase openBulkPurchaseAgain
   openCampaign openJointSale openOrderRound placeRoundOrder
-  prepareSignInSheet proposeConsortium proposeDues proposeOpeningList recordTraining registerAsset registerEnterprise
+  prepareSignInSheet proposeConsortium proposeDues proposeOpeningList recordPastUses recordTraining
+  registerAsset registerEnterprise
   registerPerson registerSupplier requestBooking requestRecurringBooking reverseBatch reverseItem`);
 
 /** These mutations change only the fields that are sent. */
@@ -74,6 +75,8 @@ const aboutOneRequest = {
   // Without the mark, a correction needs the approvals that it always needed.
   recordJointAction: 'isEstimate',
   recordPhoneOrder: 'skipIfSame version',
+  // A row with pieces always makes a new booking.
+  recordPhoneOrders: 'rows.pieces',
   recordRoundHandOut: 'asksMember isAdded',
   // Foreign prices are refused without their rate, and others need none.
   recordSaleOffer: 'exchange',

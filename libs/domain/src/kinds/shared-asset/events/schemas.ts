@@ -93,7 +93,7 @@ export const piecesSchema = integerBetween(1, mostPieces);
 
 /** How many of an asset's pieces something takes. */
 export const piecesField = {
-  pieces: optional(piecesSchema, 'How many of the asset’s pieces it takes. Absent for one.'),
+  pieces: optional(piecesSchema, 'How many of the asset’s pieces it takes. Without a number, a new entry takes one.'),
 };
 export type Pieces = FieldValues<typeof piecesField>;
 
@@ -174,7 +174,7 @@ export const tariffTermsSchema = objectSchema({
   lateReleaseFee: optional(amountSchema, 'The fee for a release after the cut-off.'),
   taxRate: optional(
     shareSchema,
-    'The tax that a registered association adds to the price, such as "0.2". If an enterprise owns the asset, only the association’s fee bears it. Absent or "0" for none.',
+    'The tax that a registered association adds to the price, such as "0.2". If an enterprise owns the asset, only the association’s fee bears it. "0" adds none.',
   ),
 });
 export type TariffTerms = Static<typeof tariffTermsSchema>;
