@@ -60,6 +60,9 @@ describe('The verdict on a damaged export', () => {
     const shown = exportLine(log, { is: 'shown', ...figure, formula: findFormulaVersion('savings')! });
     const { faults } = await verified([...lines.toSpliced(findLine(entries.length), 1), shown]);
     expect(faults.map(({ says }) => says)).toEqual([expect.stringContaining('in the checkpoint')]);
+    const figureBeforeCheckpoint = await verified(lines.with(findLine(entries.length), shown));
+    expect(figureBeforeCheckpoint.damage?.causes).toMatchObject([{ kind: 'missing', sequence: entries.length }]);
+    expect(figureBeforeCheckpoint.faults.filter(({ followsDamage }) => !followsDamage)).toEqual([]);
   });
 
   it('keeps a fault from before the damage as a fault of its own', async () => {

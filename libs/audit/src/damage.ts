@@ -4,6 +4,7 @@ import { platform, type AssociationId } from '@jointly/kernel';
 import type { Finding } from './checks/check';
 import { maxListed } from './findings';
 import type { AuditInput } from './input';
+import { isForChecks } from './run-checks';
 
 export interface Damage {
   /** `rewritten`: an event was changed together with its hash. `cutOff`: no checkpoint follows the last event. */
@@ -38,6 +39,7 @@ export class Damages {
       if (input.fault === undefined) this.takeIntactEvent(position);
       else this.takeDamagedLine('changed', position);
     }
+    if (input.is === 'shown' && isForChecks(input)) this.takeFigure(input);
     if (input.is !== 'unreadable') return;
     if (input.damage === 'unreadable') this.takeDamagedLine('unreadable', input);
     if (input.damage === 'strayName' && this.isIntact(input.association)) this.strayName = this.add('moved', input);
@@ -60,6 +62,11 @@ export class Damages {
     // A file is usually cut in the middle of a line.
     if (this.damagedLineCount > 0 && this.listed.at(-1)?.kind === 'unreadable') this.listed.pop();
     this.add('cutOff', { association, sequence: this.highestSequences.get(association) ?? 0 });
+  }
+
+  /** A server's figure follows the event up to which it counts, so it shows a lost end before the checkpoint does. */
+  private takeFigure({ association, sequence }: Position): void {
+    if (sequence > (this.highestSequences.get(association) ?? 0)) this.passGap({ association, sequence: sequence + 1 });
   }
 
   private takeDamagedLine(kind: Damage['kind'], position: Position): void {

@@ -154,7 +154,7 @@ describe('`jointly audit figures`', () => {
     const days = ['--on', '2028-01-15', '--compare', '2027-10-31'];
     const { out } = await audit('figures', 'all.ndjson', '--member', lateMember, ...days);
     expect(out).toMatch(/Reliability \(%\) [\d.]+ [\d.]+ -[\d.]+\n/);
-    expect(out).toMatch(/-\nBill, Sugar 60\.00 2027-12-03 2028-01-10 38 Late Not made yet/);
+    expect(out).toMatch(/-\nBill, Sugar 60\.00 2027-12-03 2028-01-10 38 Late Did not exist yet -\d+\.\d\d /);
     const paper = hashOfPaper('2028-01-10T08:00:00.000Z 1').slice(0, 12);
     expect(out).toMatch(new RegExp(`2028-01-10 Proposed by .*, approved by .* ${paper} .*payment of 60.00 ETB`));
   });
@@ -171,6 +171,32 @@ describe('`jointly audit figures`', () => {
     const names = ['actions', 'association', 'members'].map((name) => `${name}-2027-12-31.csv`);
     expect(readdirSync(pathOf('tables')).sort()).toEqual(names);
     expect(readFileSync(pathOf(`tables/${names[0]}`), 'utf8')).toContain(`\r\n'${formulaTitle},20.00,0.00,2,`);
+  });
+
+  it('shows how a saving is calculated, and the entry with the price alone', async () => {
+    const { out } = await audit('figures', 'all.ndjson', '--action', 'Flour');
+    expect(out).toMatch(/How the saving is calculated[^]*Cost alone[^]* 70\.00 60\.00 10\.00\n/);
+    expect(out).toMatch(/Entries\n[^]*alone/);
+  });
+
+  it('breaks a member’s figures down under a permit for one year too', async () => {
+    expect((await audit('figures', 'year.ndjson', '--member', lateMember)).out).toMatch(
+      /By joint action[^]*Flour 10\.00/,
+    );
+  });
+
+  it.each([
+    ['its end is cut off', (lines: string[], last: number) => lines.slice(0, last)],
+    ['its last event is missing', (lines: string[], last: number) => lines.toSpliced(last, 1)],
+  ])('shows no figures of a file if %s', async (_how, damage) => {
+    const lines = readFileSync(pathOf('all.ndjson'), 'utf8').split('\n');
+    const last = lines.findLastIndex((line) => line.includes('"sequence":"'));
+    writeFileSync(pathOf('damaged.ndjson'), damage(lines, last).join('\n'));
+    expect(await audit('figures', 'damaged.ndjson')).toEqual({
+      code: 1,
+      out: '',
+      err: expect.stringContaining('damaged'),
+    });
   });
 
   it.each([

@@ -1,6 +1,6 @@
 // `jointly audit figures` prints savings, participation and reliability as tables, for any day of a log.
 import { attempt, compact, uniq } from 'es-toolkit';
-import { Timeline, TimelineTables, type FigureTable, type Outline, type Subject } from '@jointly/audit';
+import { Timeline, TimelineTables, Verification, type FigureTable, type Outline } from '@jointly/audit';
 import { startOfDate } from '@jointly/domain';
 import { platform, type AssociationId } from '@jointly/kernel';
 import { translatorFor } from '@jointly/languages';
@@ -30,9 +30,6 @@ export async function printFigures(path: string, options: Options): Promise<void
     : tabulateFigures(timeline, outline, options);
   if (csv === undefined) printTables(tables);
   else saveTables(tables, csv, sequences ? '' : buildSuffix(outline, options));
-  // The figures up to the damage are right, but a script must not take the file for a whole one.
-  if (outline.gap?.because === 'DAMAGED')
-    throw new Failure(`Entry ${outline.gap.sequence} is missing or damaged. Run: jointly audit verify`);
 }
 
 /** Such as "-Abay-Oil-2026-03-31". Only letters and digits of a name are kept. */
@@ -56,18 +53,30 @@ function parseEntryNumber(text: string): number {
 async function readTimeline(path: string, wanted: AssociationId | undefined) {
   const timeline = new Timeline(wanted);
   const associations = new Set<string>();
+  const noChecks = [] as const;
+  const verification = new Verification(noChecks);
   const noEnd = undefined;
   await readUntil(path, noEnd, 'Reading', (input) => {
     if (input.is === 'event' && input.entry.place.association !== platform)
       associations.add(input.entry.place.association);
+    verification.take(input);
     timeline.take(input);
   });
   const outline = timeline.outline();
+  refuseDamage(verification, outline);
   if (outline && (wanted || associations.size === 1)) return { timeline, outline };
   const isNamedWrongly = wanted ? !associations.has(wanted) : associations.size > 1;
   if (isNamedWrongly && associations.size > 0)
     throw new Failure(`Name one of this log’s associations with --association: ${[...associations].join(', ')}.`);
   throw new Failure(`The founding of an association can’t be read in ${path}. Name an export or an archive.`);
+}
+
+/** A changed or shortened log would give wrong figures that look right. @throws Failure */
+function refuseDamage(verification: Verification, outline: Outline | undefined): void {
+  if (!outline) return;
+  const cause = verification.verdict().damage?.causes.find(({ association }) => association === outline.association);
+  if (cause || outline.gap?.because === 'DAMAGED')
+    throw new Failure('This log is damaged, so its figures are not shown. To see where, run: jointly audit verify');
 }
 
 function tabulateFigures(timeline: Timeline, outline: Outline, options: Options): FigureTable[] {
@@ -78,22 +87,12 @@ function tabulateFigures(timeline: Timeline, outline: Outline, options: Options)
   };
   const tables = new TimelineTables(timeline, translatorFor('en'));
   if (months) return tables.overTime(subject);
-  const figures = compare ? tables.comparison(day, compare, subject) : tabulateDay(tables, day, subject);
+  const figures = compare ? tables.comparison(day, compare, subject) : tables.day(day, subject);
   const sequences = uniq(figures.flatMap(({ rows }) => rows.flatMap(({ entries = [] }) => entries)));
   // The entries of a whole association would push the figures off the screen.
   const listsEntries = sequences.length > 0 && Boolean(member ?? action ?? csv);
   const inOrder = sequences.toSorted((first, second) => first - second);
   return listsEntries ? [...figures, tabulateEntries(timeline, outline.timeZone, inOrder)] : figures;
-}
-
-function tabulateDay(tables: TimelineTables, day: string, { memberId, actionId }: Subject): FigureTable[] {
-  if (!memberId && !actionId) return tables.day(day);
-  const ownTables = tables.day(day).filter(({ id }) => id === (memberId ? 'members' : 'actions'));
-  const ownRows = ownTables.map((table) => ({
-    ...table,
-    rows: table.rows.filter(({ subject }) => subject?.memberId === memberId && subject?.actionId === actionId),
-  }));
-  return memberId ? [...ownRows, ...tables.trust(day, memberId)] : ownRows;
 }
 
 /** Finds a member or a joint action by its id or its name. @throws Failure unless exactly one matches */

@@ -41,7 +41,7 @@ const exitCodeForFaults = 2;
 
 /** Checks a log, an export, an archive or a proof, and prints what the result shows and what it does not show. */
 export async function verify(path: string, options: Options): Promise<void> {
-  if (isArchive(path)) return withUnpackedLog(path, (log) => verify(log, withFilesBeside(log, options)));
+  if (isArchive(path)) return verifyArchive(path, options);
   const { key: keyArgument, checkpoint, evidence: folder, permit, json } = options;
   if (folder !== undefined && !existsSync(folder))
     throw new Failure(`There is no folder ${folder}. Give --evidence the folder that has the papers.`);
@@ -74,11 +74,14 @@ export async function verify(path: string, options: Options): Promise<void> {
 }
 
 /** An archive brings a key and papers, which count unless others are given. */
-const withFilesBeside = (log: string, options: Options): Options => ({
-  key: join(log, '../log.key'),
-  evidence: join(log, '../papers'),
-  ...options,
-});
+const verifyArchive = (archive: string, options: Options): Promise<void> =>
+  withUnpackedLog(archive, (log) => {
+    if (!options.key && !options.json)
+      console.log(
+        'The key is the archive’s own. To be sure that it is the association’s, give one that you kept: --key.',
+      );
+    return verify(log, { key: join(log, '../log.key'), evidence: join(log, '../papers'), ...options });
+  });
 
 /**
  * Whether this is the installation's own log (`platform`), and no kept checkpoint confirms it. Every export begins with

@@ -1,8 +1,5 @@
 // The figures of the association, a member or a joint action: on one day, month by month, or on two days.
-import { keyBy } from 'es-toolkit';
 import { TimelineTables, type FigureTable } from '@jointly/audit';
-import { startOfDate } from '@jointly/domain';
-import { localDay, orThrow } from '@jointly/kernel';
 import { findSubject } from './address';
 import { Charts } from './charts';
 import { Table } from './table';
@@ -34,30 +31,7 @@ function listTables(visit: Visit): FigureTable[] {
   const subject = findSubject(address, outline);
   if (address.view === 'months') return tables.overTime(subject);
   if (address.view === 'compare') return tables.comparison(address.from, address.day, subject);
-  return address.of ? listOwnTables(visit, tables) : tables.day(address.day);
-}
-
-/**
- * The figures of one member or joint action on a day, and what they consist of. All was zero before the first day, so
- * a comparison with that time has both, without calculating all other members.
- */
-function listOwnTables({ t, outline, address }: Visit, tables: TimelineTables): FigureTable[] {
-  const subject = findSubject(address, outline);
-  const dayBeforeFirst = localDay(startOfDate(outline.firstDay, outline.timeZone, -1), outline.timeZone);
-  const day = address.day < dayBeforeFirst ? dayBeforeFirst : address.day;
-  const comparison = keyBy(tables.comparison(dayBeforeFirst, day, subject), ({ id }) => id);
-  const totals = keepLaterDay(orThrow(comparison['two-days'], 'the table of two days'), t('verifier.table.totals'));
-  const { columns, rows } = orThrow(comparison['changes'], 'the table of changes');
-  const title = t(subject.memberId ? 'verifier.table.byAction' : 'verifier.table.byMember');
-  const parts = { id: 'parts', title, notes: totals.notes, columns, rows: rows.filter((row) => row.subject) };
-  return [totals, ...(subject.memberId ? tables.trust(day, subject.memberId) : []), parts];
-}
-
-/** A table of two days has a label, both days and their difference. Its first note is about the earlier day. */
-function keepLaterDay({ notes, columns, rows }: FigureTable, title: string): FigureTable {
-  const isKept = (_: unknown, column: number) => column === 0 || column === 2;
-  const keptRows = rows.map(({ cells }) => ({ cells: cells.filter(isKept) }));
-  return { id: 'totals', title, notes: notes.slice(1), columns: columns.filter(isKept), rows: keptRows };
+  return tables.day(address.day, subject);
 }
 
 /** The page's script turns this form into an address. */

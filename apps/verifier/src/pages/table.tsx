@@ -34,7 +34,9 @@ export function Table({ visit, table }: { readonly visit: Visit; readonly table:
 
 function nameFile({ timeline, outline, address: { view, of: id, from, day } }: Visit, table: FigureTable): string {
   const name = id && (timeline.nameOf(id) ?? id).replace(/[^\p{L}\p{N}]+/gu, '-').slice(0, 40);
-  const parts = [outline.association, table.id, name, view === 'compare' && from, view !== 'months' && day];
+  const days = [...(view === 'compare' ? [from] : []), ...(view === 'months' ? [] : [day])];
+  const shownDays = days.map((asked) => (asked < outline.lastDay ? asked : outline.lastDay)).sort();
+  const parts = [outline.association, table.id, name, ...shownDays];
   return `${parts.filter(Boolean).join('_')}.csv`;
 }
 

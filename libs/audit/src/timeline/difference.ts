@@ -1,5 +1,5 @@
 // Finds what changed between two moments, and the entries that changed it.
-import { isEqual, orderBy, pick, uniq } from 'es-toolkit';
+import { isEqual, pick, uniq } from 'es-toolkit';
 import type { TrustExplanation, WeighedCommitment } from '@jointly/indicators';
 import { groupBy, indexBy } from '@jointly/kernel';
 import type { Mention, Subject } from './facts';
@@ -13,7 +13,7 @@ export interface BeforeAndAfter<Value> {
 }
 
 /** A part whose figures changed. Without entries, only time has passed: a due date came, for example. */
-interface ChangedPart extends BeforeAndAfter<FigureRow> {
+export interface ChangedPart extends BeforeAndAfter<FigureRow> {
   readonly entries: readonly number[];
 }
 
@@ -25,7 +25,6 @@ export interface ChangedCommitment {
 }
 
 export interface TrustDifference extends BeforeAndAfter<TrustExplanation> {
-  /** Those that added most to the sum of what was broken come first. */
   readonly commitments: readonly ChangedCommitment[];
 }
 
@@ -51,13 +50,21 @@ export function explainDifference(reading: Reading, moments: BeforeAndAfter<Mome
   };
 }
 
+/** Lists what the figures of a member or a joint action consist of: all parts that differ from nothing. */
+export function listParts(reading: Reading, moment: Moment, subject: Subject): ChangedPart[] {
+  const nothing: Start = { upTo: 0, listLines: () => [], sumUp: (part) => moment.sumUp(part, []) };
+  return listChangedParts(reading, { before: nothing, after: moment }, subject);
+}
+
+type Start = Pick<Moment, 'upTo' | 'listLines' | 'sumUp'>;
+
 /** The key of a joint action's lines that belong to no member, such as costs that the association bore. */
 const noMember = '';
 
-function listChangedParts(reading: Reading, { before, after }: BeforeAndAfter<Moment>, subject: Subject) {
+function listChangedParts(reading: Reading, { before, after }: { before: Start; after: Moment }, subject: Subject) {
   const keyOf = (actionId: string, memberId: string | null | undefined) =>
     subject.actionId ? (memberId ?? noMember) : actionId;
-  const groupLines = (moment: Moment) => groupBy(moment.listLines(), (line) => keyOf(line.action.id, line.enterprise));
+  const groupLines = (moment: Start) => groupBy(moment.listLines(), (line) => keyOf(line.action.id, line.enterprise));
   const linesBefore = groupLines(before);
   const linesAfter = groupLines(after);
   const mentions = reading.facts.mentions
@@ -105,7 +112,7 @@ function compareTrust(reading: Reading, moments: BeforeAndAfter<Moment>, memberI
     after: commitment,
     entries: entries[commitment.lineId] ?? [],
   }));
-  return { before, after, commitments: orderBy(commitments.filter(hasChanged), [calculateHarm], ['desc']) };
+  return { before, after, commitments: commitments.filter(hasChanged) };
 }
 
 const comparedFields = ['dueAt', 'value', 'metAt', 'daysLate', 'result', 'uncountedBecause'] as const;
@@ -113,6 +120,3 @@ const comparedFields = ['dueAt', 'value', 'metAt', 'daysLate', 'result', 'uncoun
 /** Every weight fades a little each day, so weights are not compared. */
 const hasChanged = ({ before, after }: ChangedCommitment): boolean =>
   !before || !isEqual(pick(before, comparedFields), pick(after, comparedFields));
-
-const calculateHarm = ({ before, after }: ChangedCommitment): number =>
-  Number(after.brokenWeight) - Number(before?.brokenWeight ?? 0);

@@ -23,9 +23,9 @@ export interface TimelineEntry {
   /** The event, and the proposal that it decides. A sentence is written from both. */
   readonly event: RecordedEvent;
   readonly proposal: RecordedEvent | undefined;
-  /** If the system recorded it: the number of the entry that led to it. */
+  /** If the system recorded it, or it carries out an approval: the number of the entry that led to it. */
   readonly causedBy: number | null;
-  /** Who proposed, approved, checked or rejected it. An entry of the system has the steps of its cause. */
+  /** Who proposed, approved, checked or rejected it. An entry without steps of its own has those of its cause. */
   readonly decisions: readonly ReturnType<typeof describeStep>[];
   /** The SHA-256 of each paper that the entry, its proposal or its cause names. */
   readonly papers: readonly string[];
@@ -35,12 +35,18 @@ export class TimelineEntries {
   private readonly events = new Map<number, RecordedEvent>();
   private readonly sequencesById = new Map<string, number>();
   private readonly stepsBySubject = new Map<string, FoundStep[]>();
+  /** For an event that an approver's command recorded after the approval: the number of that approval. */
+  private readonly approvals = new Map<number, number>();
+  private lastApproval: NumberedEvent | undefined;
 
   add(sequence: number, event: RecordedEvent): void {
     this.events.set(sequence, event);
     this.sequencesById.set(event.eventId, sequence);
-    for (const { id, as } of listDecisionSteps(event))
-      getOrAdd(this.stepsBySubject, id, () => []).push({ as, sequence });
+    const steps = listDecisionSteps(event);
+    for (const { id, as } of steps) getOrAdd(this.stepsBySubject, id, () => []).push({ as, sequence });
+    if (steps.some(({ as }) => as === 'APPROVES') && personWhoActed(event)) this.lastApproval = { sequence, event };
+    else if (this.lastApproval && this.lastApproval.event.metadata.commandId === event.metadata.commandId)
+      this.approvals.set(sequence, this.lastApproval.sequence);
   }
 
   /** Undefined if the event is hidden, or the log has none with this number. */
@@ -68,7 +74,9 @@ export class TimelineEntries {
   private findCause({ sequence, event }: NumberedEvent): TimelineEntry | undefined {
     // An event that follows from a deadline names itself as its cause, so only earlier events count.
     const cause = this.sequencesById.get(event.metadata.causationId) ?? sequence;
-    return cause < sequence && !personWhoActed(event) ? this.find(cause) : undefined;
+    if (!personWhoActed(event)) return cause < sequence ? this.find(cause) : undefined;
+    const approval = this.approvals.get(sequence);
+    return approval ? this.find(approval) : undefined;
   }
 
   private listSteps(numbered: NumberedEvent | undefined): DecidingStep[] {

@@ -1,5 +1,5 @@
 // The figures of an association at one moment, by the calculations of the server.
-import { once } from 'es-toolkit';
+import { once, pick } from 'es-toolkit';
 import { findJudgingTime, findMidday } from '@jointly/domain';
 import {
   addUpResults,
@@ -21,10 +21,21 @@ import { countLeading } from './versions';
 export const unavailable = 'unavailable';
 type OrUnavailable<Figure> = Figure | typeof unavailable;
 
+/** What a saving is calculated from. */
+export const savingTerms = [
+  'costAlone',
+  'costTogether',
+  'subsidy',
+  'incomeTogether',
+  'incomeAlone',
+  'borneByAssociation',
+] as const;
+
 /** The figures since the founding or, under a permit for a period, since its start. */
 export interface FigureRow extends Subject {
   /** Hard savings and gains, after what the association bore. */
   readonly saved: OrUnavailable<Money>;
+  readonly terms: OrUnavailable<Record<(typeof savingTerms)[number], Money>>;
   /** Savings against a price that somebody could have chosen to suit. They are not in `saved`. */
   readonly softSaved: OrUnavailable<Money>;
   /** The members that took part, of all that were members so far. */
@@ -81,6 +92,7 @@ export class Moment {
     return {
       ...subject,
       saved: ifKnown(row.saved),
+      terms: ifKnown(pick(row, savingTerms)),
       softSaved: ifKnown(row.softSaved),
       participants: ifCounted(row.participants),
       actions: ifCounted(row.actions),

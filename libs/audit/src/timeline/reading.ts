@@ -134,6 +134,14 @@ export class Reading {
     const { facts, results } = this.translate(entry);
     for (const fact of results) this.facts.addResult(sequence, fact);
     for (const fact of facts) this.facts.add(sequence, time, fact);
+    this.notePriceAlone(entry);
+  }
+
+  /** A price alone changes no figure when it is entered, but an auditor needs it to check the saving. */
+  private notePriceAlone({ sequence, event: { type, stream, data } }: Required<ParsedEntry>): void {
+    if (!/BaselineDeclared$|PriceAloneCorrected$/.test(type)) return;
+    const { category: kind, id } = parseStreamId(stream);
+    this.facts.mentions.add(sequence, { action: { kind, id }, memberId: data['enterpriseId'] as string | undefined });
   }
 
   private translate(entry: Required<ParsedEntry>) {

@@ -5,7 +5,8 @@ import { localTime, startOfDate } from '@jointly/domain';
 import { kindOfAction, type TrustExplanation } from '@jointly/indicators';
 import { groupBy, later, localDay, orThrow, type AssociationId, type Currency, type Instant } from '@jointly/kernel';
 import type { AuditInput } from '../input';
-import { explainDifference, listEntriesByCommitment, type BeforeAndAfter, type Difference } from './difference';
+import { explainDifference, listEntriesByCommitment, listParts } from './difference';
+import type { BeforeAndAfter, ChangedPart, Difference } from './difference';
 import type { TimelineEntry } from './entries';
 import type { Subject } from './facts';
 import { Moment, unavailable, type FigureRow } from './moment';
@@ -25,6 +26,11 @@ export interface DayFigures extends Dated {
   readonly association: FigureRow;
   readonly members: readonly FigureRow[];
   readonly actions: readonly FigureRow[];
+}
+
+export interface DayParts extends Dated {
+  readonly total: FigureRow;
+  readonly parts: readonly ChangedPart[];
 }
 
 export interface DayTrust extends Dated {
@@ -124,6 +130,12 @@ export class Timeline {
     const after = this.findMoment(lastDay, subject);
     const days = { before: this.toDated(firstDay, before), after: this.toDated(lastDay, after) };
     return { days, ...explainDifference(this.reading, { before, after }, subject) };
+  }
+
+  /** The figures of one member or joint action, and their parts: by joint action or by member. */
+  partsOn(day: string, subject: Subject): DayParts {
+    const moment = this.findMoment(day, subject);
+    return { ...this.toDated(day, moment), total: moment.sumUp(), parts: listParts(this.reading, moment, subject) };
   }
 
   /** A member's trust, commitment by commitment. */

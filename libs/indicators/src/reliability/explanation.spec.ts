@@ -41,6 +41,12 @@ describe('The explanation of a reliability', () => {
     expect(commitment).toMatchObject({ metAt: fifteenth(2), daysLate: 31, keptWeight: '0.000000' });
   });
 
+  it('leaves out dues that are paid, since nothing says when that was', () => {
+    expect(explain([fact({ fact: 'otherDebt', ...about, dueAt, value: terms.value, unpaid: 0 })]).commitments).toEqual(
+      [],
+    );
+  });
+
   it('has weights that add up to the formula’s two sums for any bills', async () => {
     const late = fc.oneof(fc.integer({ min: 0, max: 120 }), fc.constantFrom('never' as const, 'open' as const));
     const anyBill = fc.record({

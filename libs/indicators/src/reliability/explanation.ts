@@ -12,6 +12,7 @@ import {
   measureParts,
   monthNumber,
   observe,
+  prior,
   weighMonths,
   type Evidence,
 } from './reliability-months';
@@ -94,10 +95,25 @@ export function explainTrust(
   };
 }
 
+type Weights = Pick<WeighedCommitment, 'keptWeight' | 'brokenWeight'>;
+
+/**
+ * Returns by how much a change of the weights moved a reliability between two days. The effects of all changes add up
+ * to the difference, since E′ − E = ((1 − E)·Δr − E·Δs) / (r′ + s′ + 2).
+ */
+export function calculateEffect(before: Weights, after: Weights, change: Weights): number {
+  const sumUp = ({ keptWeight, brokenWeight }: Weights) =>
+    Number(keptWeight) + Number(brokenWeight) + prior.kept + prior.broken;
+  const expected = (Number(before.keptWeight) + prior.kept) / sumUp(before);
+  return ((1 - expected) * Number(change.keptWeight) - expected * Number(change.brokenWeight)) / sumUp(after);
+}
+
+/** As in a member's record, dues and other debts are listed only while they are overdue or written off. */
 function listByDueDate(obligations: Obligations, { asOf }: RecordTime): Commitment[] {
   const entries = zip(Object.entries(obligations), withoutUnearned(Object.values(obligations), asOf));
   const commitments = entries.map(([[lineId, stated], earned]) => ({ lineId, stated, earned }));
-  return sortBy(commitments, [({ stated }) => stated.dueAt, 'lineId']);
+  const listed = commitments.filter(({ stated }) => stated.of !== 'OTHER_DEBT' || classifyCommitment(stated, asOf));
+  return sortBy(listed, [({ stated }) => stated.dueAt, 'lineId']);
 }
 
 /** Returns a function that gives a commitment its share of the weights of its month. */

@@ -5,7 +5,7 @@ import { limitToScope, parseLogEntry, shownPeriod, Timeline, unavailable } from 
 import type { FigureRow, PeriodSource, Subject } from '@jointly/audit';
 import { startOfDate } from '@jointly/domain';
 import { testAssociation } from '@jointly/domain/testing';
-import { addUpResults, type TrustExplanation } from '@jointly/indicators';
+import { addUpResults, calculateEffect, type TrustExplanation } from '@jointly/indicators';
 import { daysAfter, instant, later, localDay, orThrow, type EnterpriseId, type Instant } from '@jointly/kernel';
 import {
   AccountQueries,
@@ -111,9 +111,19 @@ function checkWeights({ enterpriseId, asOf, commitments, ...sums }: TrustExplana
 const listSums = ({ saved, kept }: FigureRow): number[] =>
   saved === unavailable || kept === unavailable ? [] : [saved.minor, kept.k, kept.n];
 
+/** Requires that the change of the weights explains the whole change of a reliability. */
+function checkEffect(before: TrustExplanation, after: TrustExplanation): void {
+  if (!before.expected || !after.expected) return;
+  const subtract = (side: 'expected' | 'keptWeight' | 'brokenWeight') => Number(after[side]) - Number(before[side]);
+  const change = { keptWeight: `${subtract('keptWeight')}`, brokenWeight: `${subtract('brokenWeight')}` };
+  const gap = Math.abs(calculateEffect(before, after, change) - subtract('expected'));
+  requireThat(gap < 1e-5, `The effects on the trust of ${after.enterpriseId} miss its change by ${gap}.`);
+}
+
 /** Requires that the changed parts add up to the difference. */
 function checkDifference(timeline: Timeline, firstDay: string, lastDay: string, subject: Subject): void {
-  const { before, after, parts } = timeline.compare(firstDay, lastDay, subject);
+  const { before, after, parts, trust } = timeline.compare(firstDay, lastDay, subject);
+  if (trust && trust !== unavailable) checkEffect(trust.before, trust.after);
   const explained = listSums(before).map(
     (sum, index) => sum + sumBy(parts, (part) => listSums(part.after)[index]! - listSums(part.before)[index]!),
   );

@@ -74,7 +74,7 @@ function listColumns(visit: MemberVisit, trust: Trust): TableColumns<Commitment>
     result: {
       label: t('memberRecord.result'),
       value: ({ result, kind, daysLate }) =>
-        result ? t(`memberRecord.results.${result}`, { days: daysLate ?? 0, kind }) : t('timeline.noResult', { kind }),
+        result ? t(`memberRecord.results.${result}`, { days: daysLate ?? 0, kind }) : t('timeline.noResult'),
       note: ({ uncountedBecause }) => uncountedBecause && t(`timeline.reason.${uncountedBecause}`),
       place: 'key',
     },

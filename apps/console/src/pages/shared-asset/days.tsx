@@ -197,7 +197,7 @@ function BookingForm({ asset, shownDays, firm, isOnPaper }: BookingProps) {
   const offersWaiting = visit.refused?.form.has('orWait')
     ? !isFull
     : visit.refused?.reasons.some(({ code }) => code === 'TOO_FEW_PIECES');
-  const done = isConfirmedAtOnce ? 'booked' : 'requested';
+  const done = isConfirmedAtOnce ? 'equipment.booking.booked' : 'equipment.booking.requested';
   return (
     <MenuForm
       title={format.weekday(choice.start)}
@@ -206,7 +206,7 @@ function BookingForm({ asset, shownDays, firm, isOnPaper }: BookingProps) {
       mutation="requestBooking"
       values={values}
       submit={isFull ? t('equipment.booking.joinWaitingList') : t('equipment.booking.submit', { firm: firm.name })}
-      done={t(offersWaiting ? 'equipment.pieces.saved' : `equipment.booking.${done}`)}
+      done={t(offersWaiting ? 'equipment.pieces.saved' : done)}
     >
       <PiecesInput asset={asset} />
       <Times of={choice} />

@@ -1,14 +1,17 @@
 // The tables that put two days side by side.
 import { indexBy } from '@jointly/kernel';
 import type { Subject } from '../facts';
+import { unavailable } from '../moment';
 import type { Comparison } from '../timeline';
 import { anyAction, anyMember } from './figures';
 import {
   describeLimits,
   describeMoment,
   listFigureColumns,
+  listPartColumns,
   nameSubject,
   subtractCells,
+  toPart,
   type FigureTable,
   type Wording,
 } from './table';
@@ -45,19 +48,26 @@ function tabulateSides(wording: Wording, { days, before, after }: Comparison, su
   };
 }
 
-function tabulateParts(wording: Wording, { days, parts, otherEntries }: Comparison, subject: Subject): FigureTable {
+function tabulateParts(
+  wording: Wording,
+  { days, parts, otherEntries, before, after }: Comparison,
+  subject: Subject,
+): FigureTable {
   const { t } = wording;
-  const columns = listFigureColumns(wording, anyAction);
-  const rows = parts.map(({ before, after, entries }) => {
-    const part = subject.actionId ? { memberId: after.memberId } : { actionId: after.actionId };
-    const changes = columns.map(({ read }) => subtractCells(read(after), read(before)));
-    return { subject: part, entries, cells: [nameSubject(wording, part), ...changes] };
+  const isOfAssociation = !subject.memberId && !subject.actionId;
+  const columns = isOfAssociation ? listFigureColumns(wording, anyAction) : listPartColumns(wording);
+  const isKnown = before.saved !== unavailable && after.saved !== unavailable;
+  const rows = parts.map((changed) => {
+    const part = toPart(changed.after, subject);
+    const changes = columns.map(({ read }) => subtractCells(read(changed.after), read(changed.before)));
+    return { subject: part, entries: changed.entries, cells: [nameSubject(wording, part), ...changes] };
   });
+  const heading = { id: 'changes', title: t('timeline.table.changes') };
+  if (!isKnown) return { ...heading, notes: [t('timeline.changesUnavailable')], columns: [], rows: [] };
   const otherLabel = t(subject.memberId ? 'timeline.changedRules' : 'timeline.changedMembers');
   const otherRow = { entries: otherEntries, cells: [otherLabel, ...columns.map(() => null)] };
   return {
-    id: 'changes',
-    title: t('timeline.table.changes'),
+    ...heading,
     notes: [t('timeline.aboutParts', { before: days.before.day, after: days.after.day })],
     columns: [t('timeline.name'), ...columns.map(({ label }) => label)],
     rows: otherEntries.length > 0 && !subject.actionId ? [...rows, otherRow] : rows,

@@ -2,6 +2,7 @@ import type { Subject } from '../facts';
 import type { Timeline } from '../timeline';
 import { tabulateComparison } from './comparison';
 import { tabulateDay, tabulateMonths } from './figures';
+import { tabulateOwnFigures } from './parts';
 import { prepareWording, type FigureTable, type Wording } from './table';
 import { tabulateTrust } from './trust';
 
@@ -15,9 +16,10 @@ export class TimelineTables {
     this.wording = prepareWording(timeline, t);
   }
 
-  /** The association, its members and its joint actions. */
-  day(day: string): FigureTable[] {
-    return tabulateDay(this.wording, day);
+  /** The association with its members and joint actions, or one of these with its parts. */
+  day(day: string, subject: Subject = {}): FigureTable[] {
+    const isOfAssociation = !subject.memberId && !subject.actionId;
+    return isOfAssociation ? tabulateDay(this.wording, day) : tabulateOwnFigures(this.wording, day, subject);
   }
 
   overTime(subject: Subject = {}): FigureTable[] {

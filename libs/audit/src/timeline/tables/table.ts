@@ -79,6 +79,13 @@ export function listFigureColumns({ t, outline: { currency } }: Wording, { membe
   ].filter((figure) => figure !== false);
 }
 
+/** The figures of one member in one joint action. */
+export const listPartColumns = (wording: Wording) => listFigureColumns(wording, { memberId: 'any', actionId: 'any' });
+
+/** A member's figures are broken down by joint action, and a joint action's by member. */
+export const toPart = ({ memberId, actionId }: Subject, whole: Subject): Subject =>
+  whole.actionId ? { memberId } : { actionId };
+
 const countHits = ({ k }: { readonly k: number }): number => k;
 const countAll = ({ n }: { readonly n: number }): number => n;
 

@@ -1,5 +1,6 @@
 // The tables that explain a member's trust commitment by commitment.
-import type { TrustExplanation, WeighedCommitment } from '@jointly/indicators';
+import { sortBy } from 'es-toolkit';
+import { calculateEffect, type TrustExplanation, type WeighedCommitment } from '@jointly/indicators';
 import { Decimal, formatMoney, lastLocalDay, localDay } from '@jointly/kernel';
 import type { SheetCell } from '@jointly/tables';
 import type { BeforeAndAfter, ChangedCommitment, TrustDifference } from '../difference';
@@ -43,17 +44,19 @@ export function tabulateTrustDifference(
   const labels = [...listCommitmentLabels(wording), t('timeline.resultOn', { day: days.before.day })];
   const total = subtractWeights(after, before);
   const ofOthers = commitments.map(calculateChange).reduce(subtractWeights, total);
-  const rows = commitments.map((changed) => ({
+  const toChangeCells = (change: Weights) => [toEffectCell(difference, change), ...toWeightCells(change)];
+  const harmOf = (changed: ChangedCommitment) => calculateEffect(before, after, calculateChange(changed));
+  const rows = sortBy(commitments, [harmOf]).map((changed) => ({
     entries: changed.entries,
     cells: [
       ...listCommitmentCells(wording, changed.after),
       changed.before ? describeResult(wording, changed.before) : t('timeline.notYet'),
-      ...toWeightCells(calculateChange(changed)),
+      ...toChangeCells(calculateChange(changed)),
       explainReason(wording, changed.after),
     ],
   }));
   const toSumRow = (label: string, sums: Weights) => ({
-    cells: [...padLabel(label, labels), ...toWeightCells(sums), null],
+    cells: [...padLabel(label, labels), ...toChangeCells(sums), null],
   });
   return {
     ...heading,
@@ -62,7 +65,13 @@ export function tabulateTrustDifference(
       describeFormula(wording, days.after, after),
       t('timeline.aboutChanges'),
     ],
-    columns: [...labels, t('timeline.keptChange'), t('timeline.brokenChange'), t('timeline.uncounted')],
+    columns: [
+      ...labels,
+      t('timeline.effect'),
+      t('timeline.keptChange'),
+      t('timeline.brokenChange'),
+      t('timeline.uncounted'),
+    ],
     rows: [...rows, toSumRow(t('timeline.otherCommitments'), ofOthers), toSumRow(t('timeline.sum'), total)],
   };
 }
@@ -102,7 +111,7 @@ function listCommitmentCells(wording: Wording, commitment: WeighedCommitment): S
 }
 
 const describeResult = ({ t }: Wording, { result, kind }: WeighedCommitment): string =>
-  result ? t(`memberRecord.results.${result}`, { days: 0, kind }) : t('timeline.noResult', { kind });
+  result ? t(`memberRecord.results.${result}`, { days: 0, kind }) : t('timeline.noResult');
 
 const explainReason = ({ t }: Wording, { uncountedBecause }: WeighedCommitment): SheetCell =>
   uncountedBecause && t(`timeline.reason.${uncountedBecause}`);
@@ -113,6 +122,12 @@ const padLabel = (label: string, columns: readonly string[]): SheetCell[] => [
 ];
 
 const toWeightCells = ({ keptWeight, brokenWeight }: Weights) => [{ amount: keptWeight }, { amount: brokenWeight }];
+
+/** In percentage points. There is none unless a reliability is shown on both days. */
+const toEffectCell = ({ before, after }: TrustDifference, change: Weights): SheetCell =>
+  before.expected && after.expected
+    ? { amount: new Decimal(calculateEffect(before, after, change)).times(100).toDecimalPlaces(2).toFixed(2) }
+    : null;
 
 const calculateChange = ({ before, after }: ChangedCommitment): Weights =>
   before ? subtractWeights(after, before) : after;
