@@ -10,6 +10,7 @@ const forSpecs = libraries.filter((name) => existsSync(join(root, `libs/${name}/
 const aliases = {
   ...Object.fromEntries(libraries.map((name) => [`@jointly/${name}`, [`libs/${name}/src/index.ts`]])),
   '@jointly/kernel/without-schemas': ['libs/kernel/src/without-schemas.ts'],
+  '@jointly/read-models/without-storage': ['libs/read-models/src/without-storage.ts'],
   ...Object.fromEntries(forSpecs.map((name) => [`@jointly/${name}/testing`, [`libs/${name}/src/testing/index.ts`]])),
 };
 

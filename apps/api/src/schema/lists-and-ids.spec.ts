@@ -53,7 +53,7 @@ it('Every object within an entity, a page or a payload has an id, except the typ
       'Lists that are replaced as a whole':
         'BidderAnswer CollectionPlace LawRule RecordedOutlay RecordedPart RecordedRow RoundExtra StatutesRule SuggestionAnswer',
       'Figures that are computed':
-        'ActionResult ActivityProgress AgedDebt ClusterMonth ClusterQuarter ConsortiumYear CountedCommitment DeclineCount Independence MemberDebt MemberParticipation Participation PaymentEffect PhoneOrderSheet PlaceGoods Ratio Readiness Reliability ResultRow Stake SavingBacking Savings TargetCourse TargetResult UninvoicedCost',
+        'ActionResult ActivityProgress AgedDebt ClusterMonth ClusterQuarter ConsortiumYear CountedCommitment DeclineCount Independence MemberDebt MemberParticipation Participation PaymentEffect PhoneOrderSheet PlaceGoods Ratio Readiness Reliability ResultRow Stake SavingBacking Savings TargetCourse TargetResult UninvoicedCost TrustExplanation',
       'Views of things that have ids':
         'ApprovalWarning CalendarDay CalendarEntry FindingPart MemberPickup ProposalChange ProposalTerm ReviewLine SearchHit ToDo ViewerAction WaitingLotEntry',
     }),

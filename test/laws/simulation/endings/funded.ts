@@ -3,7 +3,7 @@ import * as domain from '@jointly/domain';
 import { testAssociation } from '@jointly/domain/testing';
 import { campaign } from '../moves/campaign';
 import { machine } from '../moves/machine';
-import { assetOf, readMeter } from '../moves/machine-bookings';
+import { assetOf, readingOf } from '../moves/machine-bookings';
 import type { Play } from '../play';
 import { reason, type Ending } from './ending';
 
@@ -15,7 +15,7 @@ function cancelFundings(play: Play, actionId: string): void {
 function endUses(play: Play, assetId: string): void {
   const { bookings, runs } = assetOf(play, assetId);
   for (const [bookingId, { status, enterpriseId }] of bookings) {
-    const returned = { assetId, bookingId, enterpriseId, condition: 'GOOD', reading: readMeter(play) } as const;
+    const returned = { assetId, bookingId, enterpriseId, condition: 'GOOD', ...readingOf(play, { assetId }) } as const;
     if (status === 'IN_USE') play.officer(domain.RecordReturn, returned);
     if (status === 'RETURNED') play.officer(domain.BillBooking, { assetId, bookingId });
   }

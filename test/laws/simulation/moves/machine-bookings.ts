@@ -15,7 +15,8 @@ export const assetOf = ({ world }: Play, assetId: string): domain.Asset =>
 export const readMeter = ({ now }: Play): string =>
   String(Math.floor((Date.parse(now) - Date.parse(foundedAt)) / hour));
 
-const readingOf = (play: Play, { assetId }: Booked) => assetOf(play, assetId).meterUnit && { reading: readMeter(play) };
+export const readingOf = (play: Play, { assetId }: Pick<Booked, 'assetId'>) =>
+  assetOf(play, assetId).meterUnit && { reading: readMeter(play) };
 
 /** Some of the pieces, if the asset has several. */
 export const anyPieces = (play: Play, assetId: string) =>
