@@ -33,7 +33,7 @@ const forbidden: readonly (readonly [rule: string, file: string, source: string]
   ['merkle-knows-itself', 'libs/merkle/src/a.ts', "import '@jointly/kernel';"],
   ['merkle-knows-itself-and-in-tests-kernel', 'libs/merkle/src/a.spec.ts', "import '@jointly/privacy';"],
   [
-    'audit-knows-itself-kernel-merkle-domain-indicators-privacy',
+    'audit-knows-itself-kernel-merkle-domain-indicators-privacy-languages-tables',
     'libs/audit/src/a.ts',
     "import '@jointly/event-store';",
   ],

@@ -175,7 +175,7 @@ describe('`jointly audit figures`', () => {
 
   it('shows how a saving is calculated, and the entry with the price alone', async () => {
     const { out } = await audit('figures', 'all.ndjson', '--action', 'Flour');
-    expect(out).toMatch(/How the saving is calculated[^]*Cost alone[^]* 70\.00 60\.00 10\.00\n/);
+    expect(out).toMatch(/How the saving is calculated[^]*Cost alone[^]* 65\.00 55\.00 10\.00\n/);
     expect(out).toMatch(/Entries\n[^]*alone/);
   });
 
