@@ -23,18 +23,21 @@ function sent(html: string): Record<string, unknown> {
 const rendered = (children: ComponentChildren) =>
   renderToString(h(VisitContext.Provider, { value: visitBy([]), children }));
 
-it('The tariff form sends the meter basis, all prices, the minimum and both fees back unchanged', () => {
+it('The tariff form sends the meter basis, all prices, the minimum, both fees and the tax back unchanged', () => {
   const prices = { member: '2.5', nonMember: '4', minimumCharge: '30', noShowFee: '50', lateReleaseFee: '20' };
   const tariff = {
     basis: 'METER',
+    taxRate: '0.2',
     ...Object.fromEntries(Object.entries(prices).map(([name, amount]) => [name, etb(amount)])),
   };
-  const asset = { currency: 'ETB', meterUnit: 'kWh', tariffs: [tariff], rules: { cutOffHours: 24 } };
+  const owner = { kind: 'ASSOCIATION' };
+  const asset = { owner, currency: 'ETB', meterUnit: 'kWh', tariffs: [tariff], rules: { cutOffHours: 24 } };
   const amounts = Object.entries(prices).map(([name, amount]) => [`${name}.amount`, amount] as const);
   expect(
     sent(rendered(h(MutationForm, { mutation: 'setTariff' }, h(TariffFields, { asset: asset as never })))),
   ).toMatchObject({
     basis: 'METER',
+    'taxRate.percent': '20%',
     ...Object.fromEntries(amounts),
   });
 });
