@@ -57,7 +57,11 @@ export async function expectSoundArchive(release: Release): Promise<void> {
   const { stdout: tables } = spawnSync(process.execPath, figures, options);
   expect(tables).toMatch(/^The association\n[^]*\nMembers\n/);
   expect(tables).toBe((await jointly(folder, ['audit', 'figures', pathOf('log.ndjson')])).out);
-  await expectNoFault(folder, [pathOf('log.ndjson'), '--key', pathOf('log.key'), '--evidence', pathOf('papers')]);
+  const withKey = [pathOf('log.ndjson'), '--key', pathOf('log.key')];
+  await expectNoFault(folder, withKey);
+  // Some events of the recording name papers that nobody uploaded.
+  const { code, out } = await jointly(folder, ['audit', 'verify', ...withKey, '--evidence', pathOf('papers')]);
+  expect([code, out]).toEqual([0, expect.stringMatching(/has [1-9]\d* of the[^]*The log itself is sound/)]);
 }
 
 /**
