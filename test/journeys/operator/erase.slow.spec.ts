@@ -155,7 +155,8 @@ test('The operator erases a closed association, and nothing of another one', asy
     JOINTLY_PUBLIC_URL: `http://127.0.0.1:${port}`,
   });
   const { directory } = server;
-  const listFiles = () => keepShared(listFolder(directory));
+  // The server may be rewriting its file of devices, which it does through a file that ends in ".new".
+  const listFiles = () => keepShared(listFolder(directory)).filter((path) => !path.endsWith('.new'));
   const { village, bidLink, filesOfNeighbour } = await foundBoth(listFiles);
   const { secret } = await approvedKey(village, ['MONEY']);
   await isReachedBy(village, village.members[0]!.personId, { phone: '+251911000001' });

@@ -45,14 +45,20 @@ export function useInTurn(
   }
 }
 
+/** A use that is typed late waits for the next monthly invoice, and until then has no bill to pay or to write off. */
+const chooseInvoicing = ({ bills }: Case) => ({ isInvoicedMonthly: bills === 'unpaid' });
+
 export const shortMachine = (records: Parameters<typeof useInTurn>[3]): Partial<Way> => ({
-  MACHINE: (play, papers) => useInTurn(play, papers, setUpWithCost(play, papers), records),
+  MACHINE: (play, papers) => {
+    const assetId = setUpWithCost(play, papers, records.isBooked ? {} : chooseInvoicing(papers));
+    useInTurn(play, papers, assetId, records);
+  },
 });
 
 /** Two pieces for an hour are the same as one piece for two hours. */
 export const byPieces: Partial<Way> = {
   MACHINE(play, papers) {
-    const assetId = setUpWithCost(play, papers, { pieces: 20 });
+    const assetId = setUpWithCost(play, papers, { pieces: 20, ...chooseInvoicing(papers) });
     const times = { startsAt: play.now, endsAt: play.inDays(1 / 24) };
     play.world.passTime(times.endsAt);
     for (const { enterpriseId, quantity: pieces } of papers.rows)
