@@ -5,7 +5,7 @@ import type { PageContent } from '../../frame';
 import { isViewer, type MemberVisit } from '../../visit';
 import { Cluster, loadClusters } from '../../parts/pickers/clusters';
 import { KindFields, OwnerFields } from './details';
-import { buildHiddenRuleValues, RulesFields, usualRules } from './rules';
+import { buildHiddenRuleValues, PieceCountInput, RulesFields, usualRules } from './rules';
 import { loadSuppliersForOfficer } from './set-up';
 import { SetUpFields } from './set-up-fields';
 import { bookValue } from '../../parts/joint-actions/book';
@@ -62,6 +62,7 @@ export async function addMachine(visit: MemberVisit): Promise<PageContent> {
     >
       <SetUpFields
         name={<Input name="title" label={t('common.name')} />}
+        pieceCount={<PieceCountInput />}
         currency={who.association?.currency ?? ''}
         suppliers={suppliers?.nodes}
         isOfConsortium={Boolean(book)}

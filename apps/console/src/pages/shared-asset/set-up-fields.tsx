@@ -7,7 +7,6 @@ import { Condition, FieldRow, FoldedFields, Input, Stack, type WithChildren } fr
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { CreditorField, type Suppliers } from '../../parts/funding/creditor';
 import { useVisit } from '../../visit';
-import { PieceCountInput } from './rules';
 import { fees, TaxRateInput } from './tariff';
 
 type Paper = ComponentProps<typeof EarlierPaper>['of'];
@@ -110,12 +109,14 @@ function RareValues({ currency }: SetUpProps) {
   );
 }
 
-/** A new machine has a `name`, and may be only a plan. The children are its further folded fields. */
-export function SetUpFields({
-  name,
-  children,
-  ...props
-}: SetUpProps & WithChildren & { readonly name?: ComponentChildren }) {
+/** The fields that only a new machine has. */
+interface NewMachineProps {
+  readonly name?: ComponentChildren;
+  readonly pieceCount?: ComponentChildren;
+}
+
+/** A new machine may be only a plan. The children are its further folded fields. */
+export function SetUpFields({ name, pieceCount, children, ...props }: SetUpProps & WithChildren & NewMachineProps) {
   const { t, draft } = useVisit();
   const origins = t.labels('equipment.origins', name ? ['true', 'false', 'plan'] : ['true', 'false']);
   const unlessPlanned = (fields: ComponentChildren) => (
@@ -135,7 +136,7 @@ export function SetUpFields({
         title={t(name ? 'equipment.setUp.rare' : 'equipment.setUp.more')}
         isOpen={Boolean(draft?.values.has('acquisition.price'))}
       >
-        {name && <PieceCountInput />}
+        {pieceCount}
         {unlessPlanned(<RareValues {...props} />)}
         {children}
       </FoldedFields>
