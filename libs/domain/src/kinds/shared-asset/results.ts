@@ -44,7 +44,7 @@ export const sharedAssetResults: ResultTable<Asset, SharedAssetEvent> = {
     ...(event.data.invoiceAt ? [accruedFact(asset, event.data, event.occurredAt)] : []),
   ],
   UseComparedAgain: comparedUse,
-  // A credit note counts with the invoice that it `corrects`.
+  // A credit note or an increase counts with the invoice that it `corrects`.
   UsesInvoiced: (asset, { data: { memberInvoice } }) =>
     usesOfNextInvoice(asset).flatMap((bill) =>
       invoicedFacts(asset, bill, memberInvoice.corrects ?? memberInvoice.billingId),

@@ -1,6 +1,13 @@
 // Notes the commands of a play with their true days, and types them again weeks later.
 import type { Answer } from '@jointly/domain/testing';
-import { latest, type AnyCommandDefinition, type Instant, type JsonObject, type PersonId } from '@jointly/kernel';
+import {
+  daysAfter,
+  latest,
+  type AnyCommandDefinition,
+  type Instant,
+  type JsonObject,
+  type PersonId,
+} from '@jointly/kernel';
 import { sortBy } from 'es-toolkit';
 import { Play } from '../../play';
 import { correctDay, withWrongDay } from './wrong-day';
@@ -50,6 +57,12 @@ function withPresentWeighing({ world }: Play, input: JsonObject): JsonObject {
   return successor ? { ...input, corrects: successor.data['deliveryId'] as string } : input;
 }
 
+/** Late uses of a machine are invoiced at the end of the day. So what follows them, such as a payment, waits. */
+function findTimeOfTyping(entry: Entry, lateEntries: readonly Entry[], typedAt: Instant): Instant {
+  const lastUse = lateEntries.findLastIndex(({ definition }) => definition.type === 'RecordPastUse');
+  return lastUse >= 0 && lateEntries.indexOf(entry) > lastUse ? daysAfter(typedAt, 1) : typedAt;
+}
+
 export class Diary extends Play {
   readonly entries: Entry[] = [];
 
@@ -71,7 +84,8 @@ export class Diary extends Play {
    */
   typeLate(lateEntries: readonly Entry[], typedAt: Instant, wrongEntries: readonly Entry[] = []): Play {
     const play = new Play({ timeZone: this.world.timeZone });
-    const findTime = (entry: Entry) => (lateEntries.includes(entry) ? latest(entry.at, typedAt) : entry.at);
+    const findTime = (entry: Entry) =>
+      lateEntries.includes(entry) ? latest(entry.at, findTimeOfTyping(entry, lateEntries, typedAt)) : entry.at;
     for (const entry of sortBy(this.entries, [findTime])) {
       const { definition, people, origin } = entry;
       const { data, at } = wrongEntries.includes(entry)

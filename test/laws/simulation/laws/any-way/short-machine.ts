@@ -45,12 +45,9 @@ export function useInTurn(
   }
 }
 
-/** A use that is typed late waits for the next monthly invoice, and until then has no bill to pay or to write off. */
-const chooseInvoicing = ({ bills }: Case) => ({ isInvoicedMonthly: bills === 'unpaid' });
-
 export const shortMachine = (records: Parameters<typeof useInTurn>[3]): Partial<Way> => ({
   MACHINE: (play, papers) => {
-    const assetId = setUpWithCost(play, papers, records.isBooked ? {} : chooseInvoicing(papers));
+    const assetId = setUpWithCost(play, papers);
     useInTurn(play, papers, assetId, records);
   },
 });
@@ -58,7 +55,7 @@ export const shortMachine = (records: Parameters<typeof useInTurn>[3]): Partial<
 /** Two pieces for an hour are the same as one piece for two hours. */
 export const byPieces: Partial<Way> = {
   MACHINE(play, papers) {
-    const assetId = setUpWithCost(play, papers, { pieces: 20, ...chooseInvoicing(papers) });
+    const assetId = setUpWithCost(play, papers, { pieces: 20 });
     const times = { startsAt: play.now, endsAt: play.inDays(1 / 24) };
     play.world.passTime(times.endsAt);
     for (const { enterpriseId, quantity: pieces } of papers.rows)

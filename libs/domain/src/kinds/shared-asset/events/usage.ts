@@ -169,6 +169,8 @@ export const UsageBilled = defineEvent(
     invoiceAt: optional(instantSchema),
     /** The `billingId` of an issued monthly invoice that this bill lowers. The credit note is issued at once. */
     credits: optional(idSchema),
+    raises: optional(idSchema, 'The issued monthly invoice that has the use. An increase is invoiced at once.'),
+    isLate: optionalFlag('Set if the month of the use was over. The bill is invoiced at the end of the day.'),
     isInvoicedAtOnce: optionalFlag('Set if the use takes the place of one that was charged already.'),
     memberInvoice: optional(
       memberInvoiceSchema,

@@ -13,7 +13,6 @@ import {
   partId,
   quantityFromDecimal,
   type Instant,
-  type Money,
   type Quantity,
   type Refusal,
 } from '@jointly/kernel';
@@ -30,10 +29,10 @@ import { amountRefusal } from '../../../joint-action/amounts';
 import { bookingIds } from '../state/bookings';
 import { countDowntimeMinutes } from '../state/downtimes';
 import { feesByCause, tariffAt } from '../state/tariffs';
-import { sumCharged } from '../state/uninvoiced';
 import { piecesOf, wasHeldByOthers } from '../state/pieces';
 import { buildOwnInvoice } from './invoices';
-import { dateUse, findInvoiceTime } from './use-day';
+import { planMonthlyInvoice, type InvoiceTiming } from './invoice-time';
+import { dateUse } from './use-day';
 
 type Billed = RecordedSharedAssetEvent<'UsageBilled'>['data'];
 type Bill = Pick<
@@ -41,13 +40,7 @@ type Bill = Pick<
   'interval' | 'tariffId' | 'basis' | 'rate' | 'quantity' | 'minimumApplied' | 'amount' | 'baselines'
 >;
 
-interface Timing {
-  /**
-   * The time whose month decides which monthly invoice has the bill. The default is the parameter `at` of `billEvents`.
-   */
-  readonly billedAt?: Instant | undefined;
-  /** Set if this use replaces a withdrawn use that was charged already. The bill is then invoiced at once. */
-  readonly replacesCharge?: boolean;
+interface Timing extends InvoiceTiming {
   /** The bill of the withdrawn use that this one replaces. Its rate of the association's fee stays. */
   readonly withdrawnBill?: Booking['bill'];
 }
@@ -66,7 +59,7 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant, timing: 
   // A corrected bill needs an id of its own, so it is made from the event of the earlier bill.
   const chargeId = partId('charge', earlierBill?.billedBy ?? booking.bookingId, 'use');
   const replaces = earlierBill && pick(earlierBill, ['chargeId', 'amount', 'ownersAmount', 'tax', 'taxRate']);
-  const invoicing = planMonthlyInvoice(asset, booking, amounts.amount, { at, ...timing });
+  const invoicing = planMonthlyInvoice(asset, booking, amounts.amount, at, timing);
   const charge = {
     chargeId,
     dueAt: calculateDueDate(booking, latest(invoicing.invoiceAt ?? at, at)),
@@ -78,19 +71,6 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant, timing: 
   const data = { ...bookingIds(asset, booking), ...charge, ...priced, ...amounts, ...earnings };
   const invoice = booking.isInvoicedMonthly ? undefined : buildOwnInvoice(asset, booking, data);
   return [{ type: 'UsageBilled', data: { ...data, ...ifSet({ memberInvoice: invoice }) } }];
-}
-
-/** With monthly invoices, a credit note and the replacement of a charged use don't wait for the end of the month. */
-function planMonthlyInvoice(
-  asset: Asset,
-  use: Booking,
-  amount: Money,
-  { at, billedAt, replacesCharge }: Timing & { readonly at: Instant },
-): Pick<Billed, 'invoiceAt' | 'credits' | 'isInvoicedAtOnce'> {
-  const credits = amount.minor < sumCharged(asset, use) ? use.billingId : undefined;
-  const isInvoicedAtOnce = replacesCharge && use.isInvoicedMonthly;
-  const invoiceAt = credits || isInvoicedAtOnce ? at : findInvoiceTime(asset, use, billedAt ?? at);
-  return { ...ifSet({ invoiceAt, credits }), ...(isInvoicedAtOnce && { isInvoicedAtOnce: true }) };
 }
 
 /** The ids of fees are derived from these words, so the words never change. */

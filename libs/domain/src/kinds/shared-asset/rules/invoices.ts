@@ -22,8 +22,9 @@ export function invoiceDue({ uninvoiced }: Asset): Deadline[] {
 export function invoiceEvent(asset: Asset): SharedAssetEvent {
   const uses = usesOfNextInvoice(asset);
   const firstUse = orThrow(uses[0], 'a use to invoice');
-  // `member` says whether the enterprise is one. `credits` names an issued invoice that these bills lower.
-  const { assetId, enterpriseId, member, chargeId, dueAt, tradedAt, credits: corrects } = firstUse;
+  // `member` says whether the enterprise is one.
+  const { assetId, enterpriseId, member, chargeId, dueAt, tradedAt } = firstUse;
+  const corrects = firstUse.credits ?? firstUse.raises;
   const parts = uses.map((use) => describeUse(use, asset));
   const lines = parts.flatMap((part) => part.lines);
   const taxes = sumTaxes(parts.flatMap((part) => part.taxes));

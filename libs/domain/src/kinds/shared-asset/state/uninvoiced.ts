@@ -1,6 +1,6 @@
 // If an asset's uses are invoiced monthly, their bills wait in the queue `uninvoiced` until the month ends. A corrected
-// bill is queued too, and counts with its difference to the earlier bill. If it lowers an invoice that was issued
-// already, it names that invoice in `credits`, and gets a credit note at once.
+// bill is queued too, and counts with its difference to the earlier bill. If it changes an invoice that was issued
+// already, it names that invoice in `credits` or `raises`, and gets a document of its own at once.
 import { difference, partition, sumBy } from 'es-toolkit';
 import { ifSet } from '@jointly/kernel';
 import type { Asset, Booking, UninvoicedUse } from './asset';
@@ -9,8 +9,8 @@ import type { Asset, Booking, UninvoicedUse } from './asset';
 const mostLines = 1400;
 
 /** Bills with the same key go onto the same invoice. Uses of an earlier month get their own, which counts then. */
-const buildInvoiceKey = ({ enterpriseId, invoiceAt, tradedAt = invoiceAt, member, credits }: UninvoicedUse) =>
-  [enterpriseId, invoiceAt, tradedAt, member, credits].join();
+const buildInvoiceKey = ({ enterpriseId, invoiceAt, tradedAt = invoiceAt, member, credits, raises }: UninvoicedUse) =>
+  [enterpriseId, invoiceAt, tradedAt, member, credits, raises].join();
 
 /** The bills on the next monthly invoice: the first one that waits, and the others of its enterprise and month. */
 export function usesOfNextInvoice({ uninvoiced = [] }: Asset): UninvoicedUse[] {
@@ -44,24 +44,27 @@ export const sumUninvoiced = ({ uninvoiced = [] }: Asset, bookingId: string): nu
 export const sumCharged = (asset: Asset, { bookingId, bill }: Booking): number =>
   (bill?.amount.minor ?? 0) - sumUninvoiced(asset, bookingId);
 
-const isIssuedAtOnce = (use: UninvoicedUse): boolean => use.credits !== undefined || use.isInvoicedAtOnce === true;
+const isIssuedAtOnce = ({ credits, raises, isInvoicedAtOnce }: UninvoicedUse): boolean =>
+  Boolean(credits ?? raises ?? isInvoicedAtOnce);
+
+const isIssuedToday = (use: UninvoicedUse): boolean => isIssuedAtOnce(use) || use.isLate === true;
 
 /**
- * Returns the queue with this bill added. A monthly bill goes to the end. A bill that is issued at once goes before all
- * monthly bills, and takes along the bills of the same use that still wait.
+ * Returns the queue with this bill added. A monthly bill goes to the end. A bill that is issued today goes before
+ * all monthly bills, and takes along the bills of the same use that still wait.
  */
 export function addUninvoiced({ uninvoiced = [] }: Asset, bill: UninvoicedUse): UninvoicedUse[] {
-  const { bookingId, credits, invoiceAt, dueAt, tradedAt } = bill;
-  if (!isIssuedAtOnce(bill) || !invoiceAt) return [...uninvoiced, bill];
+  const { bookingId, credits, raises, invoiceAt, dueAt, tradedAt } = bill;
+  if (!isIssuedToday(bill) || !invoiceAt) return [...uninvoiced, bill];
   const [billsOfSameUse, otherBills] = partition(uninvoiced, (use) => use.bookingId === bookingId);
-  const [immediateBills, monthlyBills] = partition(otherBills, isIssuedAtOnce);
+  const [earlierBills, laterBills] = partition(otherBills, bill.isLate ? isIssuedToday : isIssuedAtOnce);
   const billsBroughtForward = billsOfSameUse.map((use) => ({
     ...use,
-    ...ifSet({ credits, tradedAt }),
+    ...ifSet({ credits, raises, tradedAt }),
     invoiceAt,
     dueAt,
   }));
-  return [...immediateBills, ...billsBroughtForward, bill, ...monthlyBills];
+  return [...earlierBills, ...billsBroughtForward, bill, ...laterBills];
 }
 
 /** The waiting bills of a use count on the day of its corrected bill. */

@@ -63,7 +63,7 @@ const isPlausible: AssetRule<Return> = (asset, command) => {
   return useRefusal(assetAfter, getOrThrow(assetAfter.bookings, command.data.bookingId));
 };
 
-/** Ends a use. It is billed after the days in which readings can be corrected, or at once if `reviewDays` is 0. */
+/** Ends a use. It is billed after the days in which readings can be corrected, or at once if those are over. */
 export const RecordReturn = assetCommand({
   type: 'RecordReturn',
   mayBeRecordedLater: true,
@@ -76,10 +76,8 @@ export const RecordReturn = assetCommand({
     const { now } = command;
     const event = returnedEvent(asset, command);
     const assetAfter = stateAfter(asset, [event], now);
-    const bill =
-      asset.rules.reviewDays === 0
-        ? billEvents(assetAfter, getOrThrow(assetAfter.bookings, event.data.bookingId), now)
-        : [];
+    const use = getOrThrow(assetAfter.bookings, event.data.bookingId);
+    const bill = event.data.reviewEndsAt <= now ? billEvents(assetAfter, use, now) : [];
     return accept(...withPromotions(asset, [event, ...bill, ...eventsIfMaintenanceIsDue(assetAfter, now)], now));
   },
 });

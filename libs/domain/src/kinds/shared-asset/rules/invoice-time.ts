@@ -1,0 +1,44 @@
+// Decides when the bill of a use is invoiced, if the asset's uses are invoiced monthly.
+import { later, type Instant, type Money } from '@jointly/kernel';
+import type { Asset, Booking, UninvoicedUse } from '../state/asset';
+import { sumCharged } from '../state/uninvoiced';
+import { requireReturnTime } from '../state/usage';
+import { periodEnd } from './local-time';
+import { findInvoiceTime } from './use-day';
+
+export interface InvoiceTiming {
+  /** Set if a deadline bills the use. The bill then goes on the invoice for the month of this time. */
+  readonly billedAt?: Instant | undefined;
+  /** Set if this use replaces a withdrawn use that was charged already. The bill is then invoiced at once. */
+  readonly replacesCharge?: boolean;
+}
+
+type InvoicePlan = Pick<UninvoicedUse, 'invoiceAt' | 'credits' | 'raises' | 'isInvoicedAtOnce' | 'isLate'>;
+
+/**
+ * A bill waits for the end of its month, with these exceptions:
+ * - If the use is on an issued invoice, that invoice is corrected at once. So the use stays one debt.
+ * - If an earlier bill of the use still waits, both go on the same invoice.
+ * - If the month is over, the bill is invoiced at the end of the day. So a page of the logbook gives each member one
+ *   invoice, and a typing mistake can still be corrected without a credit note.
+ */
+export function planMonthlyInvoice(
+  asset: Asset,
+  use: Booking,
+  amount: Money,
+  now: Instant,
+  { billedAt, replacesCharge }: InvoiceTiming,
+): InvoicePlan {
+  const endOfMonth = findInvoiceTime(asset, use, billedAt ?? requireReturnTime(use));
+  if (!endOfMonth) return {};
+  const { billingId, bookingId } = use;
+  if (billingId) {
+    const isLowered = amount.minor < sumCharged(asset, use);
+    return { invoiceAt: now, ...(isLowered ? { credits: billingId } : { raises: billingId }) };
+  }
+  if (replacesCharge) return { invoiceAt: now, isInvoicedAtOnce: true };
+  const waitingUntil = asset.uninvoiced?.find((bill) => bill.bookingId === bookingId)?.invoiceAt;
+  if (waitingUntil) return { invoiceAt: waitingUntil };
+  if (billedAt || now <= endOfMonth) return { invoiceAt: endOfMonth };
+  return { invoiceAt: later(periodEnd('DAY', now, asset.timeZone), -1), isLate: true };
+}
