@@ -1,4 +1,6 @@
 import { range } from 'es-toolkit';
+import { RecordPastUse, SetTariff } from '@jointly/domain';
+import { AssetStory, custodian, hourlyTariff, memberId, price, tomorrow, treasurer } from '@jointly/domain/testing';
 import { translatorFor } from '@jointly/languages';
 import { limitToScope, readExport, Timeline, TimelineTables, unavailable } from '..';
 import { entriesOf, exported, purchase } from '../testing/story-log';
@@ -62,6 +64,22 @@ describe('The timeline of an export', () => {
     const figures = shown.flatMap(({ rows }) => rows.flatMap(({ cells }) => cells.slice(1)));
     expect(new Set(figures)).toEqual(new Set(['unavailable']));
     for (const { notes } of shown) expect(notes.join()).toContain('Ask for a permit that covers all joint actions');
+  });
+
+  it('names the approver on every entry that an approval carried out, and on no entry of one person', async () => {
+    const machine = new AssetStory().at(tomorrow(12));
+    machine.does(RecordPastUse, { enterpriseId: memberId(1), startsAt: tomorrow(8), endsAt: tomorrow(10) }, custodian);
+    const corrects = machine.asset.tariffs.first()!.tariffId;
+    machine.does(SetTariff, { ...hourlyTariff, member: price('250'), corrects });
+    const { log } = machine.world;
+    const timeline = await read(exported(entriesOf(log)));
+    const listApprovers = (type: string) =>
+      log
+        .flatMap((event, index) => (event.type === type ? [timeline.entry(index + 1)!] : []))
+        .map(({ decisions }) => decisions.filter(({ step }) => step === 'APPROVED').map(({ personId }) => personId));
+    // The first bill is the custodian's alone. The second one and its posting follow from the approved tariff.
+    expect(listApprovers('UsageBilled')).toEqual([[], [treasurer]]);
+    expect(listApprovers('ItemPosted').slice(-2)).toEqual([[], [treasurer]]);
   });
 
   it('has no outline without an association', async () => {
