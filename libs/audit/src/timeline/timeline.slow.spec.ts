@@ -1,6 +1,7 @@
 import { range } from 'es-toolkit';
-import { RecordPastUse, SetTariff } from '@jointly/domain';
-import { AssetStory, custodian, hourlyTariff, memberId, price, tomorrow, treasurer } from '@jointly/domain/testing';
+import { DeclareHireBaseline, RecordPastUse, SetTariff, VerifyHireBaseline } from '@jointly/domain';
+import { AssetStory, custodian, hourlyTariff, idIn, memberId, monday, paper } from '@jointly/domain/testing';
+import { price, tomorrow, treasurer, verifier } from '@jointly/domain/testing';
 import { translatorFor } from '@jointly/languages';
 import { limitToScope, readExport, Timeline, TimelineTables, unavailable } from '..';
 import { entriesOf, exported, purchase } from '../testing/story-log';
@@ -80,6 +81,24 @@ describe('The timeline of an export', () => {
     // The first bill is the custodian's alone. The second one and its posting follow from the approved tariff.
     expect(listApprovers('UsageBilled')).toEqual([[], [treasurer]]);
     expect(listApprovers('ItemPosted').slice(-2)).toEqual([[], [treasurer]]);
+  });
+
+  it('names the second person on the entries that follow its check in the same command', async () => {
+    const machine = new AssetStory();
+    const checkQuote = (rate: string, correction = {}) => {
+      const quote = { rate: price(rate), source: 'A firm', quotedAt: monday('00:00'), evidence: paper, ...correction };
+      const declared = machine.does(DeclareHireBaseline, { basis: 'HIRE_RATE', per: 'HOUR', ...quote });
+      const baselineId = idIn(declared, 'baselineId');
+      machine.does(VerifyHireBaseline, { baselineId }, verifier);
+      return baselineId;
+    };
+    const corrects = checkQuote('3500');
+    machine.uses(1, tomorrow(8), tomorrow(12));
+    checkQuote('350', { corrects });
+    const { log } = machine.world;
+    const timeline = await read(exported(entriesOf(log)));
+    const entry = timeline.entry(log.findIndex(({ type }) => type === 'UseComparedAgain') + 1);
+    expect(entry).toMatchObject({ decisions: [{ step: 'PROPOSED' }, { personId: verifier }], papers: [paper.sha256] });
   });
 
   it('has no outline without an association', async () => {
