@@ -73,7 +73,9 @@ function listChangedParts(reading: Reading, { before, after }: { before: Start; 
   const mentionsByKey = groupBy(mentions, ({ value }) => keyOf(value.action.id, value.memberId));
   // What happens to a joint action as a whole, such as the arrival of its goods, bears on each member's part.
   const commonMentions = (subject.actionId && mentionsByKey.get(noMember)) || [];
-  const parts = uniq([...linesBefore.keys(), ...linesAfter.keys()]).map((key): ChangedPart => {
+  const keys = uniq([...linesBefore.keys(), ...linesAfter.keys()]);
+  // Joint actions stay in the order of the log.
+  const parts = (subject.actionId ? reading.sortByName(keys) : keys).map((key): ChangedPart => {
     const part = subject.actionId ? { ...subject, memberId: key || undefined } : { ...subject, actionId: key };
     return {
       before: before.sumUp(part, linesBefore.get(key) ?? []),

@@ -73,6 +73,11 @@ export class Reading {
     return this.names.all.get(id) ?? this.titles.get(id);
   }
 
+  sortByName(ids: readonly string[]): string[] {
+    const nameOf = (id: string) => this.nameOf(id) ?? id;
+    return ids.toSorted((first, second) => nameOf(first).localeCompare(nameOf(second), 'en'));
+  }
+
   private open(line: ShownFigure): void {
     const opening = readPeriod(line)?.opening;
     if (!opening) return;

@@ -1,6 +1,6 @@
 // Replays savings, participation and trust to any day. The log is read once, and each day is then calculated from what
 // was kept of it. A day means its end in the association's time zone, as in the API and the console.
-import { range, uniq } from 'es-toolkit';
+import { compact, range, uniq } from 'es-toolkit';
 import { localTime, startOfDate } from '@jointly/domain';
 import { kindOfAction, type TrustExplanation } from '@jointly/indicators';
 import { groupBy, later, localDay, orThrow, type AssociationId, type Currency, type Instant } from '@jointly/kernel';
@@ -100,8 +100,8 @@ export class Timeline {
     const lines = moment.listLines();
     const linesByMember = groupBy(lines, ({ enterprise }): string => enterprise ?? '');
     const linesByAction = groupBy(lines, ({ action }) => (kindOfAction(action) ? action.id : ''));
-    const memberIds = this.sortByName([...moment.listMembers(), ...linesByMember.keys()]);
-    const actionIds = this.sortByName([...linesByAction.keys()]);
+    const memberIds = this.reading.sortByName(uniq(compact([...moment.listMembers(), ...linesByMember.keys()])));
+    const actionIds = this.reading.sortByName(compact([...linesByAction.keys()]));
     return {
       ...this.toDated(day, moment),
       association: moment.sumUp(),
@@ -169,10 +169,5 @@ export class Timeline {
 
   private toDated(day: string, { asOf, upTo }: Moment): Dated {
     return { day: asOf < this.lastMoment ? day : localDay(asOf, this.timeZone), asOf, upTo };
-  }
-
-  private sortByName(ids: readonly string[]): string[] {
-    const nameOf = (id: string) => this.nameOf(id) ?? id;
-    return uniq(ids.filter(Boolean)).sort((first, second) => nameOf(first).localeCompare(nameOf(second), 'en'));
   }
 }
