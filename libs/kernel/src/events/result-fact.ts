@@ -67,7 +67,10 @@ interface MemberFacts {
     /** Set if all of the bill is compared, even if it was zero before a dispute. */
     isWhollyCompared?: boolean;
   };
-  /** A charge that is posted only with a monthly `invoice`. `rent` is the part that the machine's owner gets, and `tax` the part that the association owes. */
+  /**
+   * A charge that is posted only with a monthly `invoice`. `rent` is the part that the machine's owner gets, and `tax`
+   * the part that the association owes.
+   */
   accrued: { id: string; minor: number; rent: number; tax?: number; at: Instant; invoice?: string };
   /** What the member was asked to give to a machine's funding, before any money was returned. */
   called: { minor: number };

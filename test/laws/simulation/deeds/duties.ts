@@ -71,8 +71,7 @@ function findMonthlyInvoices(world: SimulatedWorld): Map<string, string> {
     const invoice = issued
       .filter((event) => event.data.assetId === use.assetId && event.revision > revision)
       .find(({ data }) => data.enterpriseId === use.enterpriseId && data.tradedAt === use.tradedAt);
-    if (invoice && use.invoiceAt)
-      invoices.set(use.bookingId, use.credits ?? use.raises ?? invoice.data.memberInvoice.billingId);
+    if (invoice && use.invoiceAt) invoices.set(use.bookingId, use.credits ?? invoice.data.memberInvoice.billingId);
   }
   return invoices;
 }

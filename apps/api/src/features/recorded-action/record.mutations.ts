@@ -43,7 +43,10 @@ async function isForOwnMachine({ machineId, supplierId, partyName, partyMemberId
   return machine !== undefined && machine.owner.kind !== 'ENTERPRISE';
 }
 
-/** Adds the cluster, whose machine it is and the member that bears the party's name, and moves each time to the start of its day. */
+/**
+ * Adds the cluster, the member that bears the party's name, and whether the machine is the group's own. It also moves
+ * each time to the start of its day.
+ */
 export async function completeRecord(record: SentRecord, models: ReadModels): Promise<RecordInput> {
   const namesakes = (await loadPartyNames(models)).listNamedLike(record, 'members');
   const partyMemberId = namesakes.find((id) => id === record.partyMemberId) ?? namesakes[0];

@@ -7,6 +7,7 @@ import { refuse } from '../../forms/refuse';
 import { toForm } from '../../forms/requests';
 import { unclear } from '../../texts/typed';
 import type { Named } from '../../parts/pickers/parties';
+import type { Visit } from '../../visit';
 import { useAssetVisit } from './asset-visit';
 import type { AssetProps } from './asset.query';
 import { isKeeper } from './missed';
@@ -55,6 +56,10 @@ function UseRow({ asset, members, index }: LogbookProps & { readonly index: numb
   );
 }
 
+/** With monthly invoices, nothing shows on a member's account at once. So the form says when it will. */
+export const withInvoiceNote = ({ t }: Visit, { rules }: AssetProps['asset'], note: string): string =>
+  rules.isInvoicedMonthly ? `${note} ${t('equipment.uses.invoiceHelp')}` : note;
+
 export function EnterLogbook({ asset, members }: LogbookProps) {
   const visit = useAssetVisit();
   const { t } = visit;
@@ -62,7 +67,7 @@ export function EnterLogbook({ asset, members }: LogbookProps) {
   return (
     <MenuForm
       title={t('equipment.uses.enterSeveral')}
-      note={t('equipment.uses.enterSeveralHelp')}
+      note={withInvoiceNote(visit, asset, t('equipment.uses.enterSeveralHelp'))}
       mutation="recordPastUses"
       row={asset.id}
       values={{ assetId: asset.id }}

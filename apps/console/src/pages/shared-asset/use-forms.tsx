@@ -7,6 +7,7 @@ import { shift } from '../../texts/moments';
 import { isCoordinator, type MemberVisit } from '../../visit';
 import { useAssetVisit } from './asset-visit';
 import type { AssetProps } from './asset.query';
+import { withInvoiceNote } from './logbook-form';
 import { decidesOn, isKeeper } from './missed';
 import { PiecesInput } from './pieces';
 import { canSayWhen } from './slot-fields';
@@ -53,7 +54,7 @@ export function EnterPastUse({ asset, members }: EntryProps) {
   return (
     <MenuForm
       title={t('equipment.uses.enter')}
-      note={t('equipment.uses.enterHelp')}
+      note={withInvoiceNote(visit, asset, t('equipment.uses.enterHelp'))}
       mutation="recordPastUse"
       row={asset.id}
       values={{ assetId: asset.id }}

@@ -9,6 +9,7 @@ import type { RecordedSharedAssetEvent, SharedAssetEvent } from './events';
 import { calculateNetBill, classifyBaseline } from './facts/usage';
 import { isBillForNoUse } from './rules/billing';
 import type { Asset, UninvoicedUse } from './state/asset';
+import { divideByInvoice } from './state/increases';
 import {
   calculateBillDifference,
   calculateOwnersDifference,
@@ -41,10 +42,12 @@ export const sharedAssetResults: ResultTable<Asset, SharedAssetEvent> = {
   UsageBilled: (asset, event) => [
     ...(isBillForNoUse(event.data) ? [tookNoPart(asset, event.data.bookingId, event.data.enterpriseId)] : []),
     ...comparedUse(asset, event),
-    ...(event.data.invoiceAt ? [accruedFact(asset, event.data, event.occurredAt)] : []),
+    ...(event.data.invoiceAt
+      ? divideByInvoice(event.data).map((bill) => accruedFact(asset, bill, event.occurredAt))
+      : []),
   ],
   UseComparedAgain: comparedUse,
-  // A credit note or an increase counts with the invoice that it `corrects`.
+  // A credit note counts with the invoice that it `corrects`.
   UsesInvoiced: (asset, { data: { memberInvoice } }) =>
     usesOfNextInvoice(asset).flatMap((bill) =>
       invoicedFacts(asset, bill, memberInvoice.corrects ?? memberInvoice.billingId),

@@ -124,19 +124,19 @@ function postUseCharge(
 
 /**
  * Posts a monthly invoice as one charge. The invoice's id stands where a single use has its `bookingId`. A credit note
- * or an increase changes the invoice that it corrects.
+ * is taken off the invoice that it corrects.
  */
 function postMonthlyInvoice(bill: RecordedSharedAssetEvent<'UsesInvoiced'>['data']): Reaction[] {
   const { billingId, corrects, total: amount, dueAt, taxes } = bill.memberInvoice;
   const buildChargeId = (billing: string) => partId('charge', billing, bill.enterpriseId);
-  // The total of a correction is the difference already. So the amount that it replaces is given as zero.
+  // The total of a credit note is the difference already. So the amount that it replaces is given as zero.
   const zeroAmount = money(0, amount.currency);
-  const correction = corrects && {
+  const credit = corrects && {
     replaces: { chargeId: buildChargeId(corrects), amount: zeroAmount, ownersAmount: zeroAmount },
   };
   const charge = { bookingId: corrects ?? billingId, chargeId: buildChargeId(billingId), amount, dueAt };
   return postUseCharge(
-    { ...bill, ...charge, ...correction },
+    { ...bill, ...charge, ...credit },
     sumBy(taxes, ({ tax }) => tax),
   );
 }

@@ -45,8 +45,8 @@ export const ownershipFolds = {
 } satisfies AssetFolds;
 
 /**
- * Adds a cost to the ledger, without reclaimed tax, or deducts it if `sign` is -1. A cost that waits for approval was never added, so
- * voiding it deducts nothing.
+ * Adds a cost to the ledger, without reclaimed tax, or deducts it if `sign` is -1. A cost that waits for approval was
+ * never added, so voiding it deducts nothing.
  */
 const enterCost = (
   {

@@ -76,6 +76,14 @@ function checkPaper(pocket: MemberPocket, { part, billPart, alone, net, rounding
   const { lost, reduced, billed, debts } = readChanges(pocket, billPart);
   const lines = pocket.lines.filter(({ action, comparison }) => comparison && action.part === part);
   const isMonthly = billPart !== part;
+  // Exception: a corrected use can be on several monthly invoices. If one of them is not paid in full, no paper says
+  // which use went unpaid. The sum of the member's costs is still checked.
+  const hasCorrections = pocket.events.some(
+    ({ type, data }) =>
+      type === 'UsageBilled' && data['enterpriseId'] === pocket.member && 'replaces' in data && 'invoiceAt' in data,
+  );
+  const ofAllBills = readChanges(pocket);
+  if (hasCorrections && (ofAllBills.lost !== 0 || ofAllBills.reduced !== 0)) return;
   const bill = isMonthly ? billed : paper.bill;
   const goodsShare = lost <= 0 || bill === reduced ? 1 : Math.max(0, 1 - lost / (bill - reduced));
   const cost = bill === 0 ? net : net * (1 - reduced / bill) * goodsShare;

@@ -148,6 +148,13 @@ const bill = {
   baselines: listSchema(objectSchema({ baselineId: idSchema, ...comparisonFields }), 2),
 };
 
+const earlierBillSchema = objectSchema({
+  chargeId: idSchema,
+  amount: amountSchema,
+  ownersAmount: amountSchema,
+  ...taxFields,
+});
+
 export const UsageBilled = defineEvent(
   'UsageBilled',
   'A use was billed. If its times or a meter reading are corrected later, it is billed again.',
@@ -161,17 +168,18 @@ export const UsageBilled = defineEvent(
     /** If another enterprise owns the asset: its part of the amount. */
     owner: optional(objectSchema({ enterpriseId: enterpriseIdSchema, amount: amountSchema })),
     /** The earlier bill that this one replaces. */
-    replaces: optional(
-      objectSchema({ chargeId: idSchema, amount: amountSchema, ownersAmount: amountSchema, ...taxFields }),
-    ),
+    replaces: optional(earlierBillSchema),
     revises: optionalFlag('Set if what a dispute decided on the earlier bill still counts.'),
     /** The time of the monthly invoice that will charge this bill. Absent if the bill is charged by itself. */
     invoiceAt: optional(instantSchema),
     /** The `billingId` of an issued monthly invoice that this bill lowers. The credit note is issued at once. */
     credits: optional(idSchema),
-    raises: optional(idSchema, 'The issued monthly invoice that has the use. An increase is invoiced at once.'),
+    cancelledIncreases: optional(
+      Type.Array(objectSchema({ billingId: idSchema, base: earlierBillSchema })),
+      'The later invoices whose increases of this use are credited first, each with the bill that it had raised.',
+    ),
     isLate: optionalFlag('Set if the month of the use was over. The bill is invoiced at the end of the day.'),
-    isInvoicedAtOnce: optionalFlag('Set if the use takes the place of one that was charged already.'),
+    isInvoicedAtOnce: optionalFlag('Set if the bill raises a use that was charged already, or takes the place of one.'),
     memberInvoice: optional(
       memberInvoiceSchema,
       'The invoice or credit note for a use with tax that is charged by itself.',

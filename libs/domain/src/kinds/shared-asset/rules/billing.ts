@@ -26,6 +26,7 @@ import { requireReturnTime, requireUsage } from '../state/usage';
 import { countBookings, getHireTerms, hours, minutesBetween, priceQuantity } from './tariffs';
 import type { HireBasis } from '../events/enums';
 import { amountRefusal } from '../../../joint-action/amounts';
+import { calendarLater } from '../../../parts/time-zone';
 import { bookingIds } from '../state/bookings';
 import { countDowntimeMinutes } from '../state/downtimes';
 import { feesByCause, tariffAt } from '../state/tariffs';
@@ -62,7 +63,7 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant, timing: 
   const invoicing = planMonthlyInvoice(asset, booking, amounts.amount, at, timing);
   const charge = {
     chargeId,
-    dueAt: calculateDueDate(booking, latest(invoicing.invoiceAt ?? at, at)),
+    dueAt: calculateDueDateOfUse(asset, booking, at, invoicing.invoiceAt),
     ...dateUse(asset, booking, invoicing.invoiceAt),
     ...invoicing,
     member,
@@ -109,6 +110,10 @@ export function bookingFeeEvents(
 }
 
 const calculateDueDate = ({ paymentDueDays }: Booking, at: Instant): Instant => daysAfter(at, paymentDueDays);
+
+/** An invoice of the end of a day is due at the end of a day, also if the clocks change in between. */
+const calculateDueDateOfUse = ({ timeZone }: Asset, use: Booking, at: Instant, invoiceAt = at): Instant =>
+  invoiceAt > at ? calendarLater(invoiceAt, { days: use.paymentDueDays }, timeZone) : calculateDueDate(use, at);
 
 /** The price of a use that has ended, without tax, by the tariff at its hand-over and its current readings. */
 function priceUse(asset: Asset, booking: Booking): Bill {

@@ -1,6 +1,7 @@
 // Decides when the bill of a use is invoiced, if the asset's uses are invoiced monthly.
 import { later, type Instant, type Money } from '@jointly/kernel';
 import type { Asset, Booking, UninvoicedUse } from '../state/asset';
+import { findCreditedInvoices } from '../state/increases';
 import { sumCharged } from '../state/uninvoiced';
 import { requireReturnTime } from '../state/usage';
 import { periodEnd } from './local-time';
@@ -13,11 +14,11 @@ export interface InvoiceTiming {
   readonly replacesCharge?: boolean;
 }
 
-type InvoicePlan = Pick<UninvoicedUse, 'invoiceAt' | 'credits' | 'raises' | 'isInvoicedAtOnce' | 'isLate'>;
+type InvoicePlan = Pick<UninvoicedUse, 'invoiceAt' | 'credits' | 'cancelledIncreases' | 'isInvoicedAtOnce' | 'isLate'>;
 
 /**
  * A bill waits for the end of its month, with these exceptions:
- * - If the use is on an issued invoice, that invoice is corrected at once. So the use stays one debt.
+ * - If the use is on an issued invoice, a credit note or an increase comes at once.
  * - If an earlier bill of the use still waits, both go on the same invoice.
  * - If the month is over, the bill is invoiced at the end of the day. So a page of the logbook gives each member one
  *   invoice, and a typing mistake can still be corrected without a credit note.
@@ -32,11 +33,8 @@ export function planMonthlyInvoice(
   const endOfMonth = findInvoiceTime(asset, use, billedAt ?? requireReturnTime(use));
   if (!endOfMonth) return {};
   const { billingId, bookingId } = use;
-  if (billingId) {
-    const isLowered = amount.minor < sumCharged(asset, use);
-    return { invoiceAt: now, ...(isLowered ? { credits: billingId } : { raises: billingId }) };
-  }
-  if (replacesCharge) return { invoiceAt: now, isInvoicedAtOnce: true };
+  if (amount.minor < sumCharged(asset, use)) return { invoiceAt: now, ...findCreditedInvoices(use, amount) };
+  if (billingId || replacesCharge) return { invoiceAt: now, isInvoicedAtOnce: true };
   const waitingUntil = asset.uninvoiced?.find((bill) => bill.bookingId === bookingId)?.invoiceAt;
   if (waitingUntil) return { invoiceAt: waitingUntil };
   if (billedAt || now <= endOfMonth) return { invoiceAt: endOfMonth };

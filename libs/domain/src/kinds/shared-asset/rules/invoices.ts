@@ -1,6 +1,6 @@
 // Builds the invoices for the uses of a shared asset. A monthly invoice lists an enterprise's uses of one month, whose
 // bills wait in `uninvoiced` until then. A use that is charged by itself gets an invoice only if it bears tax.
-import { omit, sumBy } from 'es-toolkit';
+import { omit, sortBy, sumBy } from 'es-toolkit';
 import { groupBy, ifSet, money, orThrow, partId, type Deadline, type Instant } from '@jointly/kernel';
 import { describeHire } from '../../../billing/hire';
 import { invoiceTotal, type BilledTax, type MemberInvoice } from '../../../invoices/content';
@@ -22,10 +22,9 @@ export function invoiceDue({ uninvoiced }: Asset): Deadline[] {
 export function invoiceEvent(asset: Asset): SharedAssetEvent {
   const uses = usesOfNextInvoice(asset);
   const firstUse = orThrow(uses[0], 'a use to invoice');
-  // `member` says whether the enterprise is one.
-  const { assetId, enterpriseId, member, chargeId, dueAt, tradedAt } = firstUse;
-  const corrects = firstUse.credits ?? firstUse.raises;
-  const parts = uses.map((use) => describeUse(use, asset));
+  // `member` says whether the enterprise is one. `credits` names an issued invoice that these bills lower.
+  const { assetId, enterpriseId, member, chargeId, dueAt, tradedAt, credits: corrects } = firstUse;
+  const parts = sortBy(uses, ['start']).map((use) => describeUse(use, asset));
   const lines = parts.flatMap((part) => part.lines);
   const taxes = sumTaxes(parts.flatMap((part) => part.taxes));
   const total = invoiceTotal(lines, taxes, asset.currency);
@@ -41,7 +40,7 @@ export function invoiceEvent(asset: Asset): SharedAssetEvent {
   return { type: 'UsesInvoiced', data };
 }
 
-/** Returns the invoice of a use that is charged by itself. Once a use has one, each change of its bill gets a document. */
+/** Returns the invoice of a use that is charged by itself. Once it has one, each change of its bill gets a document. */
 export function buildOwnInvoice(
   asset: Asset,
   use: Booking,
@@ -56,7 +55,7 @@ export function buildOwnInvoice(
   return { billingId: partId('billing', bill.chargeId, 'use'), ...ifSet({ corrects }), ...content };
 }
 
-/** Each use has its own rounded tax, so that an invoice is the sum of its bills, and a use can be taken back exactly. */
+/** Each use has its own rounded tax, so an invoice is the sum of its bills, and a use can be taken back exactly. */
 const sumTaxes = (taxes: readonly BilledTax[]): BilledTax[] =>
   [...groupBy(taxes, ({ rate }) => rate)]
     .map(([rate, parts]) => ({ rate, net: sumBy(parts, ({ net }) => net), tax: sumBy(parts, ({ tax }) => tax) }))

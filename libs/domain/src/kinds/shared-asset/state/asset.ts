@@ -43,6 +43,9 @@ interface Bill extends TradeDay, HireBill {
   readonly earlierChargeIds?: readonly string[];
 }
 
+/** An invoice that has raised a use, and the bill of the use before that (`base`). */
+export type Increase = NonNullable<RecordedSharedAssetEvent<'UsageBilled'>['data']['cancelledIncreases']>[number];
+
 /** A bill that waits for a monthly invoice, with the time of its use. */
 export type UninvoicedUse = RecordedSharedAssetEvent<'UsageBilled'>['data'] & Slot;
 
@@ -66,6 +69,8 @@ export interface Booking extends BookingTerms {
   readonly bill?: Bill;
   /** The id of the first monthly invoice that lists the use. */
   readonly billingId?: string;
+  /** The later invoices that have raised the use, the latest first. */
+  readonly increases?: readonly Increase[];
   readonly fee?: Fee;
   /** The latest event that judged whether the booking was kept: a no-show, a late release or an excuse. */
   readonly blamedBy?: EventId;
@@ -83,8 +88,8 @@ export interface Booking extends BookingTerms {
   /** The event that confirmed or last extended the booking. A release needs its id to supersede the commitment. */
   readonly confirmedBy?: EventId;
   /**
-   * The highest possible fees for each piece in minor units, by the tariff for its start at the time of the confirmation. A later
-   * tariff can't increase them.
+   * The highest possible fees for each piece in minor units, by the tariff for its start at the time of the
+   * confirmation. A later tariff can't increase them.
    */
   readonly feesAtMost?: Readonly<Record<FeeCause, number>>;
   /**

@@ -6,4 +6,4 @@ import type { SharedAssetState } from './asset';
  * the version of this form, and must be raised when the state's fields change. The state contains no personal data, not
  * even encrypted.
  */
-export const snapshot = plainSnapshot<SharedAssetState>(30);
+export const snapshot = plainSnapshot<SharedAssetState>(31);

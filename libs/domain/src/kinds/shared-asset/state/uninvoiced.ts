@@ -1,16 +1,17 @@
 // If an asset's uses are invoiced monthly, their bills wait in the queue `uninvoiced` until the month ends. A corrected
-// bill is queued too, and counts with its difference to the earlier bill. If it changes an invoice that was issued
-// already, it names that invoice in `credits` or `raises`, and gets a document of its own at once.
+// bill is queued too, and counts with its difference to the earlier bill. If the use is on an invoice that was
+// issued already, an increase is invoiced at once. So is a credit, which names that invoice in `credits`.
 import { difference, partition, sumBy } from 'es-toolkit';
 import { ifSet } from '@jointly/kernel';
 import type { Asset, Booking, UninvoicedUse } from './asset';
+import { divideByInvoice, withInvoice } from './increases';
 
 /** An invoice has no more lines than this. A bill needs one, or up to three if it states or corrects tax. */
 const mostLines = 1400;
 
 /** Bills with the same key go onto the same invoice. Uses of an earlier month get their own, which counts then. */
-const buildInvoiceKey = ({ enterpriseId, invoiceAt, tradedAt = invoiceAt, member, credits, raises }: UninvoicedUse) =>
-  [enterpriseId, invoiceAt, tradedAt, member, credits, raises].join();
+const buildInvoiceKey = ({ enterpriseId, invoiceAt, tradedAt = invoiceAt, member, credits }: UninvoicedUse) =>
+  [enterpriseId, invoiceAt, tradedAt, member, credits].join();
 
 /** The bills on the next monthly invoice: the first one that waits, and the others of its enterprise and month. */
 export function usesOfNextInvoice({ uninvoiced = [] }: Asset): UninvoicedUse[] {
@@ -44,8 +45,7 @@ export const sumUninvoiced = ({ uninvoiced = [] }: Asset, bookingId: string): nu
 export const sumCharged = (asset: Asset, { bookingId, bill }: Booking): number =>
   (bill?.amount.minor ?? 0) - sumUninvoiced(asset, bookingId);
 
-const isIssuedAtOnce = ({ credits, raises, isInvoicedAtOnce }: UninvoicedUse): boolean =>
-  Boolean(credits ?? raises ?? isInvoicedAtOnce);
+const isIssuedAtOnce = (use: UninvoicedUse): boolean => use.credits !== undefined || use.isInvoicedAtOnce === true;
 
 const isIssuedToday = (use: UninvoicedUse): boolean => isIssuedAtOnce(use) || use.isLate === true;
 
@@ -54,17 +54,18 @@ const isIssuedToday = (use: UninvoicedUse): boolean => isIssuedAtOnce(use) || us
  * all monthly bills, and takes along the bills of the same use that still wait.
  */
 export function addUninvoiced({ uninvoiced = [] }: Asset, bill: UninvoicedUse): UninvoicedUse[] {
-  const { bookingId, credits, raises, invoiceAt, dueAt, tradedAt } = bill;
+  const { bookingId, invoiceAt, dueAt, tradedAt } = bill;
   if (!isIssuedToday(bill) || !invoiceAt) return [...uninvoiced, bill];
   const [billsOfSameUse, otherBills] = partition(uninvoiced, (use) => use.bookingId === bookingId);
   const [earlierBills, laterBills] = partition(otherBills, bill.isLate ? isIssuedToday : isIssuedAtOnce);
+  const steps = divideByInvoice(bill);
   const billsBroughtForward = billsOfSameUse.map((use) => ({
     ...use,
-    ...ifSet({ credits, raises, tradedAt }),
+    ...ifSet({ credits: steps[0]?.credits, tradedAt }),
     invoiceAt,
     dueAt,
   }));
-  return [...earlierBills, ...billsBroughtForward, bill, ...laterBills];
+  return [...earlierBills, ...billsBroughtForward, ...steps, ...laterBills];
 }
 
 /** The waiting bills of a use count on the day of its corrected bill. */
@@ -83,10 +84,9 @@ export function withRedatedQueue(
 export function withNextInvoiceIssued(asset: Asset, billingId: string): Asset {
   const uses = usesOfNextInvoice(asset);
   let { bookings } = asset;
-  for (const { bookingId } of uses) {
-    const booking = bookings.get(bookingId);
-    // A booking that has a `billingId` keeps it, since it names the first invoice.
-    if (booking) bookings = bookings.set(bookingId, { billingId, ...booking });
+  for (const bill of uses) {
+    const booking = bookings.get(bill.bookingId);
+    if (booking) bookings = bookings.set(bill.bookingId, withInvoice(booking, bill, billingId));
   }
   return { ...asset, bookings, uninvoiced: difference(asset.uninvoiced ?? [], uses) };
 }

@@ -104,7 +104,10 @@ function clearingEvents(asset: Asset, { data, now }: Entry): SharedAssetEvent[] 
   return [...(wrongUse ? withdrawalEvents(asset, wrongUse, now) : []), ...replacementEvents(asset, data)];
 }
 
-/** Like an excuse, clearing a no-show takes two people for an officer's firm. So does overruling a hand-over, or a booking of more pieces. */
+/**
+ * Like an excuse, clearing a no-show takes two people for an officer's firm. For any firm, it takes two to overrule a
+ * hand-over, or to replace a booking of more pieces.
+ */
 function takesTwoToReplace(asset: Asset, { data, now }: Entry, known: AssociationLookups): boolean {
   const isOfficersFirm = actsForAny(known, ['enterprise'], listOfficers(known, now));
   const coveredBookings = listCoveredBookings(asset, data);

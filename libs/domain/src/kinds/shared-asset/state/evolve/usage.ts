@@ -7,10 +7,10 @@ import { Map, Set } from 'immutable';
 import { ifSet, money, partId, type EventOf, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
-import { describeHire } from '../../../../billing/hire';
-import { calculateGrossAmounts, noteTaxedItem } from '../../../../invoices/decision-lines';
+import { noteTaxedItem } from '../../../../invoices/decision-lines';
 import { amendedBooking, withBooking } from '../bookings';
-import type { Asset, Booking, SharedAssetState } from '../asset';
+import type { Asset, SharedAssetState } from '../asset';
+import { withTaxOfUse } from '../taxed-charges';
 import { billedTime, requireUsage } from '../usage';
 import { withoutFalseAlarm } from '../wear';
 import { withCorrectedReading } from '../readings';
@@ -101,17 +101,6 @@ export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>
     ...ifSet({ damages: asset.damages?.delete(data.damageId) }),
   }),
 };
-
-/**
- * Mediators can lower any of the charges for a use that is charged by itself. Each then bears the tax of the present
- * bill. A use on a monthly invoice has no charges of its own.
- */
-function withTaxOfUse(asset: Asset, use: Booking, bill: NonNullable<Booking['bill']>): Asset {
-  if (!bill.invoiceId || bill.amount.minor === 0) return asset;
-  const amounts = calculateGrossAmounts({ taxes: describeHire(bill, undefined).taxes, total: bill.amount });
-  const chargeIds = [...(bill.earlierChargeIds ?? []), use.bill?.chargeId ?? bill.chargeId, bill.chargeId];
-  return { ...asset, taxedItems: (asset.taxedItems ?? Map()).merge(chargeIds.map((id) => [id, amounts] as const)) };
-}
 
 /** Marks the baselines that a use was compared with. */
 const withComparedRates = (asset: Asset, comparisons: readonly { readonly baselineId: string }[]): Asset => ({
