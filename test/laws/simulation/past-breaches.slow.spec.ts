@@ -268,6 +268,17 @@ const histories: Record<string, SavedHistory> = {
     timeZone: 'Africa/Dakar',
     steps: [['sale', 'a known buyer gets a second sheet', 285190, 'twice']],
   },
+  'mediators lower the increase of a use that is on a monthly invoice': {
+    law: pocket,
+    seed: 149033,
+    steps: [
+      ['machine', 'a use is entered from the logbook', 14903301, 'plainly'],
+      ['machine', 'a use is entered from the logbook', 14903302, 'plainly'],
+      ['association', 'months pass', 14903304, 'plainly'],
+      ['machine', 'the tariff is corrected, and its uses are billed again', 14903306, 'plainly'],
+      ['disputes', 'mediators decide twice', 14903308, 'plainly'],
+    ],
+  },
 };
 
 it.each(Object.entries(histories))('The laws hold if %s', async (_title, history) => {

@@ -85,11 +85,12 @@ const isAsDelegate = ([first]: readonly RecordedEvent[], firm: EnterpriseId): bo
 
 /**
  * Whether another member owes less, gets a credit note, or has a bill taken back. The last two lower no debt which
- * mediators have cut already.
+ * mediators have cut already. The credit note for a use on a monthly invoice follows by a deadline, outside the chain.
  */
 function othersGain(chain: readonly RecordedEvent[], firm: EnterpriseId): boolean {
   const documents = chain.flatMap((event) => findMemberInvoice(event) ?? []);
   return (
+    chain.some(({ type, data }) => type === 'UsageBilled' && data['credits'] && data['enterpriseId'] !== firm) ||
     documents.some(({ enterpriseId, total }) => enterpriseId !== firm && total.minor < 0) ||
     listMemberPostings(chain).some(
       ({ party, undoes, amount }) =>

@@ -90,15 +90,22 @@ function calculateLoss(facts: StandingFacts, rest: Rest, hardPlaces: ReadonlySet
   return scale(rest.minor, pool.lost, pool.lost + sumUncomparedSpending(pool));
 }
 
-export function buildRestLines(facts: StandingFacts, comparisons: readonly ResultLine[]): ResultLine[] {
+/** From version 7 on, the rest of a further invoice for a use counts on the day of the use's first invoice. */
+export function buildRestLines(
+  facts: StandingFacts,
+  comparisons: readonly ResultLine[],
+  version: number,
+): ResultLine[] {
   const hardPlaces = listHardPlaces(comparisons);
   const lastUses = findLastUseByBill(facts);
   return listRests(facts, comparisons).map((rest) => {
     const loss = calculateLoss(facts, rest, hardPlaces);
+    const [use] = version >= 7 ? rest.monthlyUses : [];
+    const dayOfFirstInvoice = use && lastUses.get(locateBill(facts, use).action.part);
     return {
       action: { ...facts.action, ...ifSet({ part: rest.action.part }) },
       enterprise: rest.enterprise,
-      at: lastUses.get(rest.action.part) ?? facts.dateOf(rest),
+      at: lastUses.get(rest.action.part) ?? dayOfFirstInvoice ?? facts.dateOf(rest),
       amounts: { costTogether: loss, uncompared: rest.minor - loss },
     };
   });

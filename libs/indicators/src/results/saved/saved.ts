@@ -29,7 +29,7 @@ export function buildSavings(recorded: StandingFacts, stockUse: StockUse | undef
   const comparisons = compareBills(facts, version >= 6);
   const lines = [
     ...comparisons,
-    ...buildRestLines(facts, comparisons),
+    ...buildRestLines(facts, comparisons, version),
     ...buildAssociationLines(facts),
     ...(version >= 7 ? buildOverrunLines(recorded) : []),
     ...buildGrantLines(facts, comparisons, version),

@@ -83,7 +83,8 @@ function checkPaper(pocket: MemberPocket, { part, billPart, alone, net, rounding
       type === 'UsageBilled' && data['enterpriseId'] === pocket.member && 'replaces' in data && 'invoiceAt' in data,
   );
   const ofAllBills = readChanges(pocket);
-  if (hasCorrections && (ofAllBills.lost !== 0 || ofAllBills.reduced !== 0)) return;
+  const isProofOpen = isUnconfirmed(pocket, part) && ofAllBills.debts.some(({ minor, open }) => minor > 0 && open > 0);
+  if (hasCorrections && (ofAllBills.lost !== 0 || ofAllBills.reduced !== 0 || isProofOpen)) return;
   const bill = isMonthly ? billed : paper.bill;
   const goodsShare = lost <= 0 || bill === reduced ? 1 : Math.max(0, 1 - lost / (bill - reduced));
   const cost = bill === 0 ? net : net * (1 - reduced / bill) * goodsShare;
