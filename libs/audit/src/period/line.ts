@@ -15,7 +15,7 @@ export const periodFigure = 'period';
  * These raises of a snapshot's version changed no figure of a period. Each is subtracted from the sum below, so that
  * earlier exports keep the same version and are still compared.
  */
-const compatibleSnapshots = ['orderRound 9', 'orderRound 10', 'suggestions 1'];
+const compatibleSnapshots = ['orderRound 9', 'orderRound 10', 'sharedAsset 31', 'suggestions 1'];
 
 /**
  * The version of the line. A reader compares the figures only if it has the same version. Opening values hold the
