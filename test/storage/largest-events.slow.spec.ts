@@ -82,6 +82,8 @@ const longest: Readonly<Record<string, number>> = {
   'AssetHandedOver.otherDelegateIds': 1_000,
   'UseEntered.otherDelegateIds': 1_000,
   'DowntimeReported.actsFor': 1_000,
+  // Nothing limits this either, but each entry takes a correction of its own that raises the same use.
+  'UsageBilled.cancelledIncreases': 1_000,
   'AdvancesReleased.parties': members,
   'RoundReceiptRecorded.movedDays.parties': baskets,
   '*.movedDays.parties': members,
