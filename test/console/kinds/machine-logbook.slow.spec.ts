@@ -43,3 +43,21 @@ test('One form bills a page of the logbook, and enters nothing while a row is wr
   expect(await submit(coordinator)).toBe('');
   await shows(member, `${server.url}/village/money`, /You owe\s+300\.00 ETB/);
 });
+
+test('With monthly invoices, both forms of the logbook say when the invoice comes', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
+  const { by, members } = village;
+  const machine = press(village, await personOf(members[1]!.by), { isInvoicedMonthly: true });
+  const { assetId } = await by.coordinator.does('registerAsset', machine, 'assetId');
+  await by.coordinator.does('recordAcquisition', { assetId, price: birr('10'), salvage: birr('0'), lifeYears: 10 });
+  await by.coordinator.does('commissionAsset', { assetId });
+  const [coordinator] = await signIn(server, village, [by.coordinator]);
+
+  for (const form of ['Enter a use from the logbook', 'Enter several uses']) {
+    await coordinator.goto(`${server.url}/village/equipment/${assetId}/uses`);
+    await follow(coordinator, form);
+    expect(await coordinator.locator('main').innerText()).toContain('and earlier ones tonight.');
+  }
+});

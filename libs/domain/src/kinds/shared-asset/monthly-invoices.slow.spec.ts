@@ -68,11 +68,20 @@ describe('Uses that are entered after their month', () => {
     expect(listTotals(story.wait(1))).toEqual([400, -400]);
   });
 
-  it('are invoiced on that day too if only their return was recorded late', () => {
-    const story = new AssetStory({ rules: monthly }).at(january(30, '06:00'));
+  function returnLate(reviewDays: number) {
+    const story = new AssetStory({ rules: { ...monthly, reviewDays } }).at(january(30, '06:00'));
     const bookingId = story.book(1, january(30, '08:00'), january(30, '10:00'));
-    story.handsOver(bookingId, january(30, '08:00')).at(february(3)).takesBack(bookingId, january(30, '10:00'));
-    expect(listTotals(story.at(february(4)))).toEqual([400]);
+    return story.handsOver(bookingId, january(30, '08:00')).at(february(3)).takesBack(bookingId, january(30, '10:00'));
+  }
+
+  it.each([0, 3])('are invoiced on that day too if their return is recorded after %i days of review', (reviewDays) => {
+    expect(listTotals(returnLate(reviewDays).at(february(4)))).toEqual([400]);
+  });
+
+  it('go on the invoice of the month in which their days of review end, if those are still running', () => {
+    const story = returnLate(7);
+    expect(listTotals(story.at(february(27)))).toEqual([]);
+    expect(listTotals(story.wait(2 * 24))).toEqual([400]);
   });
 });
 

@@ -77,7 +77,7 @@ function checkPaper(pocket: MemberPocket, { part, billPart, alone, net, rounding
   const lines = pocket.lines.filter(({ action, comparison }) => comparison && action.part === part);
   const isMonthly = billPart !== part;
   // Exception: a corrected use can be on several monthly invoices. If one of them is not paid in full, no paper says
-  // which use went unpaid. The sum of the member's costs is still checked.
+  // which use went unpaid, or whether a payment proves an unconfirmed use. The member's total costs are still checked.
   const hasCorrections = pocket.events.some(
     ({ type, data }) =>
       type === 'UsageBilled' && data['enterpriseId'] === pocket.member && 'replaces' in data && 'invoiceAt' in data,

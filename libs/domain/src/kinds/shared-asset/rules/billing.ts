@@ -111,7 +111,7 @@ export function bookingFeeEvents(
 
 const calculateDueDate = ({ paymentDueDays }: Booking, at: Instant): Instant => daysAfter(at, paymentDueDays);
 
-/** An invoice of the end of a day is due at the end of a day, also if the clocks change in between. */
+/** An invoice that is issued at midnight is also due at midnight, even if the clocks change in between. */
 const calculateDueDateOfUse = ({ timeZone }: Asset, use: Booking, at: Instant, invoiceAt = at): Instant =>
   invoiceAt > at ? calendarLater(invoiceAt, { days: use.paymentDueDays }, timeZone) : calculateDueDate(use, at);
 
