@@ -62,3 +62,21 @@ const socket = createClient({
 /** Calls `next` whenever the subscription's answer changes, and after each lost connection. */
 export const listen = (query: string, variables: Record<string, unknown>, next: () => void) =>
   socket.subscribe({ query, variables }, { next, error: next, complete: next });
+
+/** Calls `show` with the subscription's data: at once, after each change, and after each lost connection. */
+export const watch = <Data>(
+  query: string,
+  variables: Record<string, unknown>,
+  show: (data: Data) => void,
+  fail: (message: string) => void,
+) =>
+  socket.subscribe<Data>(
+    { query, variables },
+    {
+      next: ({ data }) => data && show(data),
+      // The server's refusals come as a list. Anything else is a fault of the connection.
+      error: (cause) =>
+        fail(Array.isArray(cause) ? (cause as [Error])[0].message : 'The connection was lost. Reload the page.'),
+      complete: () => {},
+    },
+  );

@@ -1,8 +1,9 @@
-// A member signs in, and sees their tasks, orders, bills and savings on one screen that stays current.
+// A member signs in, and sees their tasks, orders, bills, savings and all joint actions on one screen that stays current.
 import { render } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { listen, send } from './api';
 import { OpenBill } from './bills';
+import { Feed } from './feed';
 import { Field, Form, Reload } from './form';
 import { firmFields, homeQuery, money, type Firm, type Home } from './home';
 import { BulkPurchase, Round } from './orders';
@@ -77,6 +78,7 @@ function FirstScreen() {
       {me.enterprises.map((firm) => (
         <Enterprise key={firm.id} firm={firm} reload={reload} />
       ))}
+      <Feed />
       <Form button="Sign out" action={signOut} />
     </Reload.Provider>
   );

@@ -120,6 +120,27 @@ describeInBrowser('A member who uses the example app on another origin', () => {
     expect((await village.members[0]!.by.ask('{ sessions { id } }')).sessions).toEqual([]);
   });
 
+  it('sees a new joint action at once, and can filter the feed and turn its pages', async () => {
+    const phone = await signedIn();
+    const feed = phone.getByRole('region', { name: 'Joint actions' });
+    await feed.getByLabel('Kind').selectOption('Purchase');
+    for (let number = 1; number <= 11; number++)
+      await village.by.coordinator.does('openBulkPurchase', { ...opening(village), title: `Seed lot ${number}` });
+    const { totalCount } = (await village.by.coordinator.ask('{ bulkPurchases(first: 1) { totalCount } }'))
+      .bulkPurchases;
+    await feed.getByRole('heading', { name: `Joint actions (${totalCount})` }).waitFor();
+    expect(await feed.getByRole('listitem').first().innerText()).toMatch(
+      /^Seed lot 11\nPurchase, gathering\. Opened on .*2026/,
+    );
+    expect(await feed.getByRole('listitem').count()).toBe(10);
+    await feed.getByRole('button', { name: 'Older' }).click();
+    await feed.getByText('Seed lot 1', { exact: true }).waitFor();
+    await feed.getByLabel('Kind').selectOption('Sale');
+    await feed.getByText('No joint actions yet.').waitFor();
+    await phone.getByRole('button', { name: 'Sign out' }).click();
+    await phone.getByRole('heading', { name: 'Sign in' }).waitFor();
+  });
+
   it('is back at the sign-in form when the session is ended on another device, also on an old phone', async () => {
     const phone = await signedIn({ isOld: true });
     const { by } = village.members[0]!;

@@ -41,10 +41,16 @@ const accountShape = named(
 
 export const resultRowShape = named(
   'ResultRow',
-  'Savings, participation and trust: in all, or of one month, kind, joint action or member.',
+  'Savings, participation and trust: in all, or of one month, quarter, kind, joint action or member.',
   Type.Object({
-    startsAt: nullable(instantSchema, 'In `byMonth`: the first moment of the month, or of the period.'),
-    endsAt: nullable(instantSchema, 'In `byMonth`: the first moment after the month, or after the period.'),
+    startsAt: nullable(
+      instantSchema,
+      'In `byMonth` and `byQuarter`: the first moment of the month or quarter, or of the period.',
+    ),
+    endsAt: nullable(
+      instantSchema,
+      'In `byMonth` and `byQuarter`: the first moment after the month or quarter, or after the period.',
+    ),
     kind: nullable(jointActionKindSchema, 'In `byKind` and `byAction`: the kind of joint action.'),
     actionId: nullable(id, 'In `byAction`: the joint action.'),
     enterpriseId: nullable(id, 'In `byMember`: the member.'),

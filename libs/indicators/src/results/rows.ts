@@ -66,11 +66,14 @@ export function recordedRow(sheet: ResultSheet): ResultRow {
   return totalRow(sheet, linesOfRecords);
 }
 
-export function rowsByMonth(sheet: ResultSheet): ResultRow[] {
-  const { lines, currency, period, monthEnds } = sheet;
-  const byEnd = linesByEnd(lines, monthEnds);
-  return monthEnds.map((endsAt, index) => {
-    const startsAt = monthEnds[index - 1] ?? period.from;
+export const rowsByMonth = (sheet: ResultSheet): ResultRow[] => rowsByEnd(sheet, sheet.monthEnds);
+
+/** One row for each part of the period, such as each quarter. `ends` has the first moment after each part. */
+export function rowsByEnd(sheet: ResultSheet, ends: readonly Instant[]): ResultRow[] {
+  const { lines, currency, period } = sheet;
+  const byEnd = linesByEnd(lines, ends);
+  return ends.map((endsAt, index) => {
+    const startsAt = ends[index - 1] ?? period.from;
     const members = sheet.membersDuring({ from: startsAt, until: endsAt });
     return { ...addUpResults(byEnd.get(endsAt) ?? [], currency, members), startsAt, endsAt };
   });

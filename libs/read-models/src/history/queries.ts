@@ -48,6 +48,21 @@ export class HistoryQueries {
     return rows.map(({ since }) => since);
   }
 
+  /**
+   * The numbers of the events in a joint action that concern one member alone, the earliest first.
+   * @param account the id in the name of the stream of the member's account
+   */
+  async eventsOfMember(actionId: string, enterpriseId: string, account: string): Promise<number[]> {
+    const rows = await this.reader
+      .from('events')
+      .select('sequence')
+      .where('sequence', 'in', this.aboutBoth(actionId, enterpriseId))
+      .where(sql<boolean>`(enterprise = ${enterpriseId} OR +owner = ${account})`)
+      .orderBy('sequence')
+      .execute();
+    return rows.map(({ sequence }) => sequence);
+  }
+
   /** Returns those of the things that share an event with a person. */
   async subjectsWith(subjectIds: readonly string[], personId: string): Promise<string[]> {
     const found: string[] = [];

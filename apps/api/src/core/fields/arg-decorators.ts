@@ -1,5 +1,5 @@
 // Decorators for the properties of a class of arguments. A class with one of them needs no `@ArgsType()`.
-import { applyDecorators } from '@nestjs/common';
+import { applyDecorators, type Type } from '@nestjs/common';
 import { ArgsType, Field, ID, Int, type FieldOptions } from '@nestjs/graphql';
 import { IsInt, IsOptional, Matches, Max, MaxLength, Min } from 'class-validator';
 import { toOutputType, type FieldType } from '../graphql/types/output';
@@ -7,9 +7,17 @@ import { toOutputType, type FieldType } from '../graphql/types/output';
 /** An argument that clients have to give. An `ID` is checked; for other checks, add class-validator's decorators. */
 export const Arg = (type: FieldType, description: string): PropertyDecorator => declareArg(type, { description });
 
-/** An argument that may be null or absent. */
+/** An argument that may be null or absent. The description of a filter begins with "Only those" or "Only what". */
 export const OptionalArg = (type: FieldType, description: string): PropertyDecorator =>
-  applyDecorators(declareArg(type, { description, nullable: true }), IsOptional());
+  applyDecorators(
+    declareArg(type, { description, nullable: true }),
+    IsOptional(),
+    Reflect.metadata('isFilter', /^Only (those|what)\b/.test(description)),
+  );
+
+/** Whether the argument only leaves entries out of a list. */
+export const isFilter = (Args: Type, argument: string): boolean =>
+  Reflect.getMetadata('isFilter', Args.prototype as object, argument) === true;
 
 const idPattern = /^[A-Za-z0-9_-]{1,80}$/;
 

@@ -8,6 +8,7 @@ import type { RequestContext } from '../graphql/context';
 import type { Interface } from '../graphql/types/interfaces';
 import { toOutputType, type FieldType } from '../graphql/types/output';
 import { checkArguments } from './check-arguments';
+import { withKnownValues } from './unknown-values';
 import { READ_MODELS } from '../installation/tokens';
 import { Queries } from '../queries/queries.service';
 import type { Ask } from '../queries/query';
@@ -23,6 +24,10 @@ export interface Signature<Args> {
   readonly nullable?: boolean;
   /** A class whose decorators describe and check the arguments. */
   readonly args?: Type<Args>;
+  /** For filters that take any text: which texts mean something, and what to tell a client that sends another. */
+  readonly knownValues?: Readonly<
+    Record<string, { isKnown(this: void, value: string): boolean; readonly advice: string }>
+  >;
   /** For a mutation: the type of its one argument, `input`. */
   readonly input?: Type;
   /** The cost, if it is more than reading a few documents; 100 is about one millisecond of one core. */
@@ -39,6 +44,8 @@ export interface FieldRequest {
   readonly context: RequestContext;
   /** Runs a query with the rights of the viewer. */
   readonly ask: Ask;
+  /** Like `ask`, but with another context than the request's own. */
+  readonly askIn: (context: RequestContext) => Ask;
   /** The read models of all associations. They check no rights, so prefer `ask`. */
   readonly models: AllReadModels;
 }
@@ -61,6 +68,7 @@ export function createResolver(
 ): Type {
   const { args: Args, cost, sealed, pageSize, guard, inject = [] } = field;
   const parentType = typeof parent === 'string' ? undefined : (toOutputType(parent) as Type);
+  const checkedResolve = withKnownValues(parent, name, field, resolve);
   const resolverDecorator = parentType ? nest.Resolver(() => parentType) : nest.Resolver();
 
   @resolverDecorator
@@ -69,10 +77,9 @@ export function createResolver(
     readonly #resolve: (document: object, args: object, context: RequestContext) => unknown;
 
     constructor(queries: Queries, models: AllReadModels, ...services: unknown[]) {
-      this.#resolve = (document, args, context) => {
-        const ask: Ask = (query, queryArgs) => queries.ask(context, query, queryArgs);
-        return resolve(document, args, { context, models, ask }, services);
-      };
+      const askIn: FieldRequest['askIn'] = (context) => (query, queryArgs) => queries.ask(context, query, queryArgs);
+      this.#resolve = (document, args, context) =>
+        checkedResolve(document, args, { context, models, ask: askIn(context), askIn }, services);
     }
 
     /** The class and its method have the field's name, so that stack traces show it. */

@@ -37,12 +37,25 @@ export interface RequestContext {
   tokenOfRecorded?: () => string;
   /** Set for a GraphQL query. It collects the stopped read models whose last good state is in the answer. */
   incomplete?: Set<string>;
+  /** The values of filters that name nothing. They are sent as `extensions.unknownValues`. */
+  unknownValues?: readonly UnknownValue[];
+  /** Charges work that the request's cost did not foresee. It is absent for subscriptions. @throws Fault RATE_LIMITED */
+  spend?: (cost: number) => void;
+  /** Set while a list is only counted. An auditor sees none of its entries then, so no looks are recorded. */
+  readonly isCounting?: true;
   /** Set for an auditor: the scope of their permit. */
   permitted?: Permit['scope'] | undefined;
   /** Set for each answer of a subscription. One that sends a list page by page has the `cursor` of its last page. */
   readonly live?: { readonly cursor: string | undefined };
   /** Set by the resolver of a list that a subscription sends page by page. */
   progress?: Progress;
+}
+
+export interface UnknownValue {
+  readonly field: string;
+  readonly argument: string;
+  readonly value: string;
+  readonly message: string;
 }
 
 /** The server's clock, and the time zone of a request's association. */

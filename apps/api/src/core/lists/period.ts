@@ -47,6 +47,10 @@ function isStartOfMonth(at: Instant, timeZone: string): boolean {
   return local.day === 1 && local.equals(local.startOfDay());
 }
 
+/** The end of each quarter of the calendar within the period, and the end of the period. */
+export const listQuarterEnds = (from: Instant, until: Instant, timeZone: string): Instant[] =>
+  [...listMonthEnds(from, until, timeZone)].filter((end) => end === until || localTime(end, timeZone).month % 3 === 1);
+
 /** The end of each month within the period, and the end of the period. */
 export function* listMonthEnds(from: Instant, until: Instant, timeZone: string): Generator<Instant> {
   const firstMonthStart = localTime(from, timeZone).with({ day: 1 }).startOfDay();

@@ -4,8 +4,8 @@ import type { ReadModels } from '@jointly/installation';
 import { firstPage, mapPage, type EnterpriseDocument, type Page } from '@jointly/read-models';
 import { connection, encodeCursor, type Connection } from '../graphql/types/connection';
 import { badInput } from '../http/fault';
-import type { SortedPageArgs } from '../fields/general.args';
-import { readCursor } from './paging';
+import type { PageArgs, SortedPageArgs } from '../fields/general.args';
+import { pageToConnection, readCursor } from './paging';
 
 /** The value by which an entry is sorted. It is null if the entry has no such value. Numbers are whole. */
 type Key = string | number | null;
@@ -65,6 +65,12 @@ export function pageAmong<Entry extends Listed>(
     .filter(({ place }) => !cursorPlace || compare(place, cursorPlace) > 0)
     .sort((a, b) => compare(a.place, b.place));
   return mapPage(firstPage(entriesAfterCursor, args.first), ({ entry }) => entry);
+}
+
+/** Returns the requested page of a list that is in memory. An entry's position serves as its cursor. */
+export function pageOfAll<Entry>(entries: readonly Entry[], args: PageArgs): Connection<Entry> {
+  const numberedEntries = entries.map((entry, index) => ({ entry, since: index + 1 }));
+  return pageToConnection({ ...pageAmong(numberedEntries, args), total: entries.length }, ({ entry }) => entry);
 }
 
 /** Like `pageAmong`, but as a connection for clients, with the order's key in each cursor. */

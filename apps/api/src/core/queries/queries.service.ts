@@ -170,7 +170,7 @@ export class Queries {
     const sender = context.reader ?? (await this.viewers.identify(context));
     // A subscription (`live`) ignores audit permits. Each read under a permit is recorded as an event, and that event
     // would make the subscription read again.
-    const person = context.live ? { ...sender, ignoresPermit: true } : sender;
+    const person = { ...sender, ignoresPermit: Boolean(context.live), isCounting: Boolean(context.isCounting) };
     const atLeast = this.decodePosition(person.association, context.atLeast);
     const recorded =
       context.isPage && person.asOf ? { position: person.asOf, until: Date.now() + maxWaitForOthersMs } : undefined;

@@ -3,7 +3,7 @@
 // person may see is called "open", and any other is "closed".
 import { mapAsync } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
-import { latest, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { kindOfId, latest, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { facts, listConcerned, recordedActions, type EnterpriseDocument } from '@jointly/read-models';
 import type { Connection } from '../graphql/types/connection';
 import { forbidden } from '../http/fault';
@@ -13,6 +13,7 @@ import { actionStream } from './permit';
 import type { Viewer } from './viewer';
 import { eventAt } from '../queries/event-at';
 import { loadPermittedScope } from './late-entries';
+import { isFull } from './inspect';
 import { isLasting } from './sight';
 import { requireLatest } from '../queries/stopped-models';
 
@@ -21,11 +22,15 @@ type Document = Readonly<Record<string, unknown>>;
 export interface Limit {
   /** Whether the person may see this document. */
   readonly opens: (document: Document) => Promise<boolean>;
+  /** Whether a list of such documents may have closed ones on other pages, which its own total would include. */
+  readonly thinsOut: (document: Document) => boolean;
   /** Whether a question may be asked with these arguments. */
   readonly allows?: (args: object) => Promise<boolean>;
   /** The message of the FORBIDDEN error for a closed document or question. */
   readonly message: string;
 }
+
+const isAction = (document: Document): boolean => 'title' in document && kindOfId(String(document['id'])) !== undefined;
 
 /** Returns the first id of a joint action among a document's fields `id` and `…Id`. */
 function findActionId({ association }: Viewer, document: object): string | undefined {
@@ -55,6 +60,7 @@ async function isMadeAfterPeriod(viewer: Viewer, { since }: Document, models: Re
  */
 export const limitOfAuditor = (viewer: Viewer, models: ReadModels): Limit => ({
   message: 'Your audit permit does not cover all of this. `logEntries` shows the part that it covers.',
+  thinsOut: (document) => isAction(document) && !isFull(viewer.permit?.scope ?? {}),
   async opens(document) {
     const id = findActionId(viewer, document) ?? findActionId(viewer, document['action'] ?? {});
     const isAccountItem = 'inFavourOf' in document;
@@ -104,6 +110,7 @@ export function limitOfFormer(
   };
   return {
     message: 'Your enterprise has left the association. You can read only what it took part in.',
+    thinsOut: (document) => isAction(document) || 'memberships' in document,
     // Arguments such as `actionId` are checked here. The thing named by `id` is checked in the answer instead.
     allows: (args) => opensAction({ ...args, id: undefined }),
     async opens(document) {
@@ -128,7 +135,11 @@ export function limitOfFormer(
  * @param isByIds whether the answer has one entry for each requested id. A closed entry then becomes null.
  * @throws Fault FORBIDDEN if the answer is a single closed document
  */
-export async function limitedTo({ opens, message }: Limit, answer: unknown, isByIds: boolean): Promise<unknown> {
+export async function limitedTo(
+  { opens, thinsOut, message }: Limit,
+  answer: unknown,
+  isByIds: boolean,
+): Promise<unknown> {
   const isOpen = async (value: unknown) => !hasId(value) || opens(value);
   if (Array.isArray(answer)) {
     if (!isByIds) return filterAsync(answer, isOpen);
@@ -136,7 +147,7 @@ export async function limitedTo({ opens, message }: Limit, answer: unknown, isBy
   }
   if (isConnection(answer)) {
     const edges = await filterAsync(answer.edges, ({ node }) => isOpen(node));
-    const isWhole = edges.length === answer.edges.length;
+    const isWhole = edges.length === answer.edges.length && !edges.some(({ node }) => hasId(node) && thinsOut(node));
     return isWhole ? answer : { edges, nodes: edges.map(({ node }) => node), pageInfo: answer.pageInfo };
   }
   if (await isOpen(answer)) return answer;

@@ -51,14 +51,18 @@ async function countsInPeriod(recordId: string, scope: VisibleScope, models: Rea
   return record.status !== 'ABSENT' && record.current !== undefined && isWithin(scope, record.current.happenedAt);
 }
 
-/** Returns a function that checks an id against the permit and records the look. It does so once for each id. */
-export function openingUnderPermit(models: ReadModels): OpensUnderPermit {
+/** Returns a function that checks an id against the permit and may record the look. It does so once for each id. */
+export function openingUnderPermit(models: ReadModels, recordsLooks = true): OpensUnderPermit {
   const verdictsById = new Map<string, Promise<boolean>>();
-  return (viewer, id) => getOrAdd(verdictsById, id, () => openAndRecord(viewer, id, models));
+  const open = async (viewer: Viewer, id: string): Promise<boolean> => {
+    if (!viewer.permit || !(await isOpenedBy(viewer.permit.scope, id, models))) return false;
+    return !recordsLooks || recordLook(viewer, id, models);
+  };
+  return (viewer, id) => getOrAdd(verdictsById, id, () => open(viewer, id));
 }
 
-async function openAndRecord(viewer: Viewer, id: string, models: ReadModels): Promise<boolean> {
-  if (!viewer.permit || !(await isOpenedBy(viewer.permit.scope, id, models))) return false;
+/** Returns false if the look was refused. */
+async function recordLook(viewer: Viewer, id: string, models: ReadModels): Promise<boolean> {
   const look = { at: 'RECORDS', about: id === associationBook ? null : id } as const;
   // A page asks several times. Looks at the same thing within one minute are one event.
   const minute = models.clock.now().slice(0, 'YYYY-MM-DDThh:mm'.length);

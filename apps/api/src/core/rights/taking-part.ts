@@ -22,7 +22,7 @@ export interface Reader {
 
 /** The person whose rights are loaded. `ignoresPermit` is set for subscriptions, which can't use an audit permit. */
 type Identity = Pick<AssociationPerson, 'association' | 'person'> &
-  Partial<AssociationPerson> & { readonly ignoresPermit?: boolean };
+  Partial<AssociationPerson> & { readonly ignoresPermit?: boolean; readonly isCounting?: boolean };
 
 const maxWaitMs = 2_000;
 
@@ -40,9 +40,9 @@ export async function loadReader(identity: Identity, models: ReadModels): Promis
 }
 
 async function loadReaderNow(identity: Identity, current: ReadModels): Promise<Reader> {
-  const { person, signInBy, sessionId, asOf, ignoresPermit } = identity;
+  const { person, signInBy, sessionId, asOf, ignoresPermit, isCounting } = identity;
   const models: ReadModels = { ...current, load: (stream) => current.load(stream, asOf) };
-  const access = { signInBy, sessionId, ignoresPermit, opens: openingUnderPermit(current) };
+  const access = { signInBy, sessionId, ignoresPermit, opens: openingUnderPermit(current, !isCounting) };
   const viewer = await Viewer.of(person, models, access);
   const { status } = await loadPerson(person, models);
   return status === 'REGISTERED' ? findPart(viewer, models) : { viewer, takesPart: false };

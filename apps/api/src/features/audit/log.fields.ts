@@ -8,6 +8,7 @@ import { described, earliest, latest, orThrow, type Instant } from '@jointly/ker
 import {
   defineDocument,
   directory,
+  eventSchemas,
   eventTopicSchema,
   history,
   wholeList,
@@ -31,8 +32,10 @@ import { isJointAction, keepPermitted, loadNames } from './names';
 
 export const waitsFor = [history, directory];
 
+const onlyOfficers = 'Only coordinators, treasurers and auditors with a permit read the log.';
+
 class EntriesArgs extends PageArgs {
-  @OptionalArg(ID, 'A joint action, a member or anything else that events name. Absent for the whole association.')
+  @OptionalArg(ID, 'Only those about this joint action, member or other thing. Absent for the whole association.')
   aboutId?: string | null;
 
   @OptionalArg(ID, 'Only what this person recorded or decided.')
@@ -77,12 +80,17 @@ function toEventFilter({ aboutId, personId, topics, type, start, end }: EntriesA
 
 /** @throws Fault FORBIDDEN */
 export const logEntries = defineField('Query', 'logEntries', {
-  description: `Events with their figures, approvers and papers, the oldest first. Only the first page has a \`totalCount\`. Events outside a permit are left out. A permit that names joint actions needs one of them as \`aboutId\`. ${underPermit}`,
+  description: `Events with their figures, approvers and papers, the oldest first. Only the first page has a \`totalCount\`. Events outside a permit are left out. A permit that names joint actions needs one of them as \`aboutId\`. Members use \`JointAction.myHistory\`. ${underPermit}`,
   type: connectionType(logEntryShape),
   args: EntriesArgs,
+  knownValues: {
+    type: { isKnown: (type) => eventSchemas.has(type), advice: 'Use a type of docs/reference/events.md.' },
+  },
   cost: 3_000,
   waitsFor,
   async answer(viewer, args, models) {
+    if (!findVisibleScope(viewer))
+      throw forbidden(`${onlyOfficers} A member reads its own entries in \`JointAction.myHistory\`.`);
     const scope = await inspectOnce(viewer, { at: 'HISTORY', about: args.aboutId }, models);
     const filter = { ...toEventFilter(args, scope), withoutBookkeeping: args.withoutBookkeeping };
     const isDescending = Boolean(args.descending ?? args.latestFirst);
@@ -126,7 +134,7 @@ export const logEntry = defineField('Query', 'logEntry', {
 /** @throws Fault FORBIDDEN */
 export function permittedScope(viewer: Viewer): VisibleScope {
   const scope = findVisibleScope(viewer);
-  if (!scope) throw forbidden('Only coordinators, treasurers and auditors with a permit read the log.');
+  if (!scope) throw forbidden(onlyOfficers);
   return scope;
 }
 

@@ -5,6 +5,8 @@ import { orThrow, type EnterpriseId } from '@jointly/kernel';
 import { disputeShape } from '@jointly/read-models';
 import { Arg } from '../../core/fields/arg-decorators';
 import { actionsOn } from '../joint-actions/actions-on';
+import { nodesShownTo } from '../../core/entities/node.fields';
+import { notFound } from '../../core/http/fault';
 import { IdArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { viewerActionShape } from '../joint-actions/viewer-actions.fields';
@@ -40,7 +42,11 @@ export const lineActions = defineField('Query', 'lineActions', {
   waitsFor: disputableLine.waitsFor,
   async answer(viewer, { id: lineId, enterpriseId }, models) {
     const line = await disputableLine.answer(viewer, { enterpriseId, lineId }, models);
-    if (!line) return [];
+    if (!line) {
+      const isUnknown = (await nodesShownTo(viewer, [lineId], models)).length === 0;
+      if (isUnknown) throw notFound('item');
+      return [];
+    }
     return actionsOn({ aggregate: dispute, id: 'lineId' }, { enterpriseId, lineId, line }, viewer, models);
   },
 });

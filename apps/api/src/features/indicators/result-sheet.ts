@@ -115,6 +115,7 @@ export async function permitQuestion(viewer: Viewer, args: ResultsArgs, models: 
     asOf,
     // The months of ten years take long to list, and few questions need them.
     listMonthEnds: once(() => [...listMonthEnds(from, until, timeZone)]),
+    timeZone,
     currency,
     permitEnd,
     version: args.formulaVersion ?? undefined,
@@ -136,7 +137,9 @@ async function readLines({ scope, period, asOf, permitEnd, version }: ResultsQue
   return [...linesOfJointActions, ...linesOfDues];
 }
 
-export async function readSheet(question: ResultsQuestion, models: ReadModels): Promise<ResultSheet> {
+export type Sheet = ResultSheet & Pick<ResultsQuestion, 'timeZone'>;
+
+export async function readSheet(question: ResultsQuestion, models: ReadModels): Promise<Sheet> {
   const { enterprises, asOf } = question;
   return {
     ...question,

@@ -12,6 +12,7 @@ import {
   resultRowShape,
   resultsFormulaVersion,
   rowsByAction,
+  rowsByEnd,
   rowsByKind,
   rowsByMember,
   rowsByMonth,
@@ -44,13 +45,14 @@ import { defineField } from '../../core/fields/define-field';
 import { JointAction } from '../../core/graphql/types/interfaces';
 import { describeProperty } from '../../core/graphql/types/output';
 import { DateTime } from '../../core/graphql/types/scalars';
+import { listQuarterEnds } from '../../core/lists/period';
 import { listMembersDuring } from '../../core/queries/members-during';
 import { requireAssociation } from '../../core/queries/states';
 import type { ReadModels } from '@jointly/installation';
 import { smallestGroup } from '../programme/training.fields';
 import { participation, SavingsArgs } from './indicators.fields';
 import { permittedMoment, requireScope } from './permitted-scope';
-import { listEnterprises, permitQuestion, readSheet } from './result-sheet';
+import { listEnterprises, permitQuestion, readSheet, type Sheet } from './result-sheet';
 import { ResultsArgs } from './results.args';
 import { readRunningCosts } from './running-costs';
 import { backingField, readBacking } from '../accounts/saving-backing';
@@ -68,7 +70,7 @@ export const resultsShape = defineDocument(
   },
 );
 
-type Grouping = (sheet: ResultSheet) => ResultRow | ResultRow[];
+type Grouping = (sheet: Sheet) => ResultRow | ResultRow[];
 
 /** What `results` passes to its fields. Each figure is computed once, and only if a client asks for it. */
 export interface Answer {
@@ -80,7 +82,7 @@ export interface Answer {
 }
 
 /** Returns a function that adds up a grouping. Its calls run one at a time, and other requests go first before each. */
-function addUpInTurns(loadSheet: () => Promise<ResultSheet>): Answer['addUp'] {
+function addUpInTurns(loadSheet: () => Promise<Sheet>): Answer['addUp'] {
   let previousGrouping: Promise<unknown> | undefined;
   return (grouping) => {
     const rows = Promise.all([loadSheet(), previousGrouping]).then(async ([loadedSheet]) => {
@@ -171,8 +173,16 @@ const defineBreakdown = (name: string, grouping: Grouping, description: string) 
     resolve: (answer: Answer) => answer.addUp(grouping),
   });
 
+const rowsByQuarter: Grouping = (sheet) =>
+  rowsByEnd(sheet, listQuarterEnds(sheet.period.from, sheet.period.until, sheet.timeZone));
+
 export const breakdowns = [
   defineBreakdown('byMonth', rowsByMonth, 'Each month in the association’s time zone, the earliest first.'),
+  defineBreakdown(
+    'byQuarter',
+    rowsByQuarter,
+    'Each quarter of the calendar in the association’s time zone, the earliest first. The period can cut the first and the last one short. A member that took part in several of its months counts once.',
+  ),
   defineBreakdown('byKind', rowsByKind, 'Each kind of joint action in which something happened.'),
   defineBreakdown('byAction', rowsByAction, 'Each joint action in which something happened, the largest saving first.'),
   defineBreakdown(

@@ -1,71 +1,25 @@
 // The list of all joint actions. Each kind, such as bulk purchases, has its own list. This file filters these lists,
 // and merges them into one.
-import { ID } from '@nestjs/graphql';
 import { mapAsync } from 'es-toolkit';
-import type { Instant } from '@jointly/kernel';
 import { bookOf } from '@jointly/domain';
+import { jointActionKindSchema } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
+import { actionKindTable } from '@jointly/kernel';
 import { reversed } from '@jointly/read-models';
-import { OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
-import { enumType } from '../../core/graphql/types/enums';
 import { JointAction } from '../../core/graphql/types/interfaces';
-import { DateTime } from '../../core/graphql/types/scalars';
 import { forbidden } from '../../core/http/fault';
-import { OnlyBookArg, type PageArgs, SortedPageArgs } from '../../core/fields/general.args';
-import { eventAt } from '../../core/queries/event-at';
+import type { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { pageToConnection, mergePages } from '../../core/lists/paging';
-import { limitedTo } from '../../core/rights/limit';
 import { findPart } from '../../core/rights/taking-part';
 import { matchesSearch, matchingPage } from '../../core/lists/search';
 import { loadSortingLanguage, sortedPage, readToSort, type Order } from '../../core/lists/sorting';
 import type { Viewer } from '../../core/rights/viewer';
-import { actionStageSchema, type ActionStage, type Kind, type Listed } from './kind';
+import { JointActionsArgs } from './joint-action.args';
+import type { Kind, Listed } from './kind';
 import { kindOf, kinds, stageOf, readModelsOfKinds } from './kinds';
-
-const actionOrders = {
-  OPENED: 'By when they were opened.',
-  TITLE: 'By title.',
-  DUE: 'By when their stage ends.',
-};
-
-const ActionOrder = enumType('JointActionOrder', 'An order of joint actions.', actionOrders);
-
-class JointActionsArgs extends SortedPageArgs {
-  @OptionalArg([actionStageSchema], 'Only those at one of these stages.')
-  stages?: ActionStage[] | null;
-
-  @OptionalArg(ID, 'Only those of this cluster.')
-  clusterId?: string | null;
-
-  @OnlyBookArg()
-  book?: string | null;
-
-  @OptionalArg(ID, 'Only the purchases and order rounds whose chosen supplier this is. Only officers can use it.')
-  supplierId?: string | null;
-
-  @OptionalArg(DateTime, 'Only those that were opened at this time or later. A record counts by its own day.')
-  start?: Instant | null;
-
-  @OptionalArg(DateTime, 'Only those that were opened before this time. A record counts by its own day.')
-  end?: Instant | null;
-
-  @SearchArg('Only those with this in their title, whatever the case and the accents.')
-  search?: string | null;
-
-  @OptionalArg([String], 'Only those of these types, such as "BulkPurchase".')
-  types?: string[] | null;
-
-  @OptionalArg(Boolean, 'True to leave out the actions that were recorded afterwards.')
-  withoutRecords?: boolean | null;
-
-  @OptionalArg(ActionOrder, 'The order. Absent for the newest first.')
-  orderBy?: keyof typeof actionOrders | null;
-}
-
-/** When the joint action's present stage ends by itself. Null if it has no deadline. */
-const findStageDeadline = (action: Listed): Instant | null => kindOf(action.id).dueAt?.(action as never) ?? null;
+import { findActionKind, findOpeningTime, findStageDeadline } from './summary.fields';
 
 /** Titles are sorted by this many of their first characters. */
 const sortedTitleLength = 100;
@@ -78,42 +32,49 @@ async function loadTitleOrder(models: ReadModels): Promise<Order<Listed>> {
   };
 }
 
-/** Joint actions of all kinds, the newest first unless another order is asked for. @throws Fault */
-export const jointActions = defineField('Query', 'jointActions', {
-  description: 'The association’s joint actions of all kinds, the newest first.',
+const typeNames = Object.values(actionKindTable).map(({ typeName }) => typeName);
+const typesAndKinds = [...typeNames, ...Object.keys(jointActionKindSchema.words)];
+
+const listField = {
   type: connectionType(JointAction),
   args: JointActionsArgs,
+  knownValues: {
+    types: {
+      isKnown: (type: string) => typesAndKinds.includes(type),
+      advice: `Use one of ${typesAndKinds.join(', ')}.`,
+    },
+  },
   cost: 100,
   waitsFor: [readModelsOfKinds()],
-  async answer(viewer, args, models): Promise<Connection<Listed>> {
+  async answer(viewer: Viewer, args: JointActionsArgs, models: ReadModels): Promise<Connection<Listed>> {
     const { orderBy, descending } = args;
     const readPage = (page: PageArgs) => readNewestFirst(viewer, args, page, models);
     if (!orderBy) return pageToConnection(await readPage(args));
     if (orderBy === 'OPENED') return pageToConnection(await readPage(descending ? args : reversed(args)));
-    const actions = await readToSort(readPage);
     const order: Order<Listed> = orderBy === 'DUE' ? { keyOf: findStageDeadline } : await loadTitleOrder(models);
-    return sortedPage(await keepWithinLimit(viewer, actions, models), order, args);
+    return sortedPage(await readToSort(readPage), order, args);
   },
+};
+
+export const jointActions = defineField('Query', 'jointActions', {
+  description:
+    'The association’s joint actions of all kinds, the newest first. The subscription `jointActionsChanged` keeps such a list live.',
+  ...listField,
 });
 
-/**
- * Leaves out the joint actions that an auditor or a former member may not see. Only these viewers have a `limit`. This
- * happens before the sorting, since the cursors of a sorted page contain titles and deadlines.
- */
-async function keepWithinLimit(viewer: Viewer, actions: readonly Listed[], models: ReadModels) {
-  const { limit } = await findPart(viewer, models);
-  if (!limit) return actions;
-  // In an answer by ids, a hidden entry would become null. Here it is left out.
-  const isByIds = false;
-  return (await limitedTo(limit, actions, isByIds)) as Listed[];
-}
+export const jointActionsChanged = defineField('Subscription', 'jointActionsChanged', {
+  description:
+    'A page of `jointActions`, for a live feed. It is sent at once, and again whenever a selected field changes for the viewer, such as when a new joint action is opened.',
+  ...listField,
+});
 
-/** Whether a joint action passes the filters. The filters `types` and `supplierId` are applied separately. */
+/** Whether a joint action passes the filters. The filter `supplierId` is applied separately. */
 function matchesFilter(action: Listed, filter: JointActionsArgs, models: ReadModels): boolean {
-  const { stages, book, clusterId, start, end, search } = filter;
-  const openedAt = () =>
-    Date.parse(action.happenedAt ?? action.openedAt ?? eventAt(action.since, models).event.recordedAt);
+  const { stages, actionKinds, types, book, clusterId, start, end, search } = filter;
+  const openedAt = () => Date.parse(action.happenedAt ?? findOpeningTime(action, models));
   if (stages?.length && !stages.includes(stageOf(action))) return false;
+  if (actionKinds?.length && !actionKinds.includes(findActionKind(action))) return false;
+  if (types?.length && !types.includes(kindOf(action.id).type) && !types.includes(findActionKind(action))) return false;
   if (book && bookOf(action.id) !== book) return false;
   if (clusterId && action.clusterId !== clusterId) return false;
   const wasOpenedFromStart = !start || openedAt() >= Date.parse(start);
@@ -123,13 +84,21 @@ function matchesFilter(action: Listed, filter: JointActionsArgs, models: ReadMod
   return matchesSearch(search, action.title);
 }
 
+/** Whether the list of this kind has to be read at all. Records can be of several kinds. */
+function mayMatch({ type, supplierOf }: Kind, filter: JointActionsArgs): boolean {
+  const { types, actionKinds, supplierId, withoutRecords } = filter;
+  const enumValue = Object.values(actionKindTable).find(({ typeName }) => typeName === type)?.enumValue;
+  if (supplierId && !supplierOf) return false;
+  if (!enumValue && withoutRecords) return false;
+  const possibleKinds = enumValue ? [enumValue] : Object.keys(jointActionKindSchema.words);
+  const allows = (wanted?: readonly string[] | null) =>
+    !wanted?.length || wanted.some((name) => name === type || possibleKinds.includes(name));
+  return allows(types) && allows(actionKinds);
+}
+
 /** Reads a page of each kind's list, and merges them into one page. */
 async function readNewestFirst(viewer: Viewer, filter: JointActionsArgs, page: PageArgs, models: ReadModels) {
-  const { types, supplierId, withoutRecords } = filter;
-  const wantedKinds = kinds()
-    .filter(({ type }) => !types?.length || types.includes(type))
-    .filter(({ type }) => !withoutRecords || type !== 'RecordedAction')
-    .filter(({ supplierOf }) => !supplierId || supplierOf);
+  const wantedKinds = kinds().filter((kind) => mayMatch(kind, filter));
   const pages = await mapAsync(wantedKinds, (kind) => readPageOfKind(kind, viewer, filter, page, models));
   // `since` is the number of a joint action's first event, so a higher number is newer.
   return mergePages<Listed>(pages, page, (left, right) => right.since - left.since);
@@ -151,8 +120,12 @@ async function readPageOfKind(
     if (supplierId && !mayFilterBySupplier) throw forbidden('Only officers can filter by supplier.');
     return kindPage;
   };
+  // Only auditors and former members have a `limit`. It is applied before the page is cut, since cursors, short pages
+  // and the timing of a subscription would tell them of the joint actions that they may not see.
+  const { limit } = await findPart(viewer, models);
   const isWanted = async (action: Listed) => {
     if (!matchesFilter(action, filter, models)) return false;
+    if (limit && !(await limit.opens({ ...action }))) return false;
     if (!supplierId) return true;
     const chosenSupplierId = await kind.supplierOf?.(action as never, models);
     return chosenSupplierId === supplierId;
@@ -163,16 +136,3 @@ async function readPageOfKind(
     hasNextPage: pageInfo.hasNextPage,
   };
 }
-
-export const stage = defineField(JointAction, 'stage', {
-  description: 'Its stage, which is common to all kinds.',
-  type: actionStageSchema,
-  resolve: stageOf,
-});
-
-export const dueAt = defineField(JointAction, 'dueAt', {
-  description: 'When its stage ends by itself. Null if it has no deadline.',
-  type: DateTime,
-  nullable: true,
-  resolve: findStageDeadline,
-});

@@ -8,6 +8,8 @@ import { comingUp } from './coming-up.fields';
 import { dismissedIds, setReminder } from './dismissals.fields';
 import * as jointActionFields from './joint-action.fields';
 import { readModelsOfKinds } from './kinds';
+import * as ownHistoryFields from './own-history.fields';
+import * as summaryFields from './summary.fields';
 import * as viewerActionsFields from './viewer-actions.fields';
 
 /**
@@ -23,7 +25,13 @@ const actionsShownTo: typeof nodesShownTo = (viewer, ids, models) =>
 
 /** What all kinds have in common: one list, stages, tasks and what the viewer may do. */
 @Module({
-  providers: [setReminder, ...collectFields(jointActionFields, viewerActionsFields, { comingUp, dismissedIds })],
+  providers: [
+    setReminder,
+    ...collectFields(jointActionFields, summaryFields, ownHistoryFields, viewerActionsFields, {
+      comingUp,
+      dismissedIds,
+    }),
+  ],
 })
 @RegisterEntities({
   shape: JointAction,

@@ -36,6 +36,8 @@ export async function answerOnce(args: ExecutionArgs, context: RequestContext): 
   });
   // The order of errors can vary. They are sorted, so that an unchanged answer is recognised and not sent again.
   withheldParts.sort((a, b) => String(a.path).localeCompare(String(b.path)));
-  const result = { data: data ?? null, ...(withheldParts.length > 0 && { extensions: { withheld: withheldParts } }) };
+  const withheld = withheldParts.length > 0 ? withheldParts : undefined;
+  const extensions = ifSet({ withheld, unknownValues: context.unknownValues });
+  const result = { data: data ?? null, ...(Object.keys(extensions).length > 0 && { extensions }) };
   return { result, ...ifSet({ progress: context.progress }) };
 }

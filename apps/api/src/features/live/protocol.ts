@@ -11,9 +11,10 @@ import { BadToken, type Installation, type TokenHolder } from '@jointly/installa
 import { readBearerToken } from '../../core/auth/bearer';
 import { isKeySecret, requireActiveKey, verifyKey } from '../../core/auth/program-keys';
 import type { Viewers } from '../../core/auth/viewers.service';
-import { costOfDocument } from '../../core/graphql/limits/cost';
+import { limits } from '../../core/graphql/execution/options';
+import { costOfRequest, describeExcess } from '../../core/graphql/limits/cost';
 import type { WorkBudget } from '../../core/graphql/limits/work-budget';
-import type { Fault } from '../../core/http/fault';
+import { Fault } from '../../core/http/fault';
 import { unforeseen } from '../../core/http/respond';
 import { answerOnce, isTransientFault, knownFault } from './answers';
 import { Documents } from './documents';
@@ -120,9 +121,12 @@ export class Protocol {
     try {
       const chargeForParsing = () => budget.spend(subscriber.holder, query.length);
       const document = this.documents.read(query, chargeForParsing);
+      const args = { schema, document, variableValues, operationName, contextValue: subscriber };
+      const cost = costOfRequest(args);
+      if (cost > limits.cost) throw new Fault('GRAPHQL_VALIDATION_FAILED', describeExcess(cost, limits.cost), 400);
       // The work budget is charged once, and not for later answers. Otherwise it would show how much others write.
-      budget.spend(subscriber.holder, costOfDocument(document));
-      return { schema, document, variableValues, operationName, contextValue: subscriber };
+      budget.spend(subscriber.holder, cost);
+      return args;
     } catch (error) {
       // graphql-ws passes this wrapper to `onError`, which sends the original error to the client.
       return [new GraphQLError('refused', { originalError: error as Error })];
@@ -130,7 +134,7 @@ export class Protocol {
   }
 
   private watch(subscriber: Subscriber, args: ExecutionArgs): AsyncIterable<never> | Watch {
-    const cost = costOfDocument(args.document);
+    const cost = costOfRequest(args);
     try {
       this.subscribers.requireRoom(subscriber, cost);
     } catch (error) {

@@ -27,7 +27,8 @@ import type { Viewer } from '../../core/rights/viewer';
 import { actionsOn } from '../joint-actions/actions-on';
 import { viewerActionShape } from '../joint-actions/viewer-actions.fields';
 import { CodeArgs, OfBookPageArgs, PriceListsArgs } from './round.args';
-import { loadAgreement, loadArticles, loadPriceList, pageOfAll, seesAgreements } from './reading';
+import { pageOfAll } from '../../core/lists/sorting';
+import { loadAgreement, loadArticles, loadPriceList, seesAgreements } from './reading';
 import { defineArticleList } from './article-list';
 import { listWithheldActions } from '../programme/withheld-actions';
 

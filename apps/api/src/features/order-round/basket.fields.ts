@@ -14,7 +14,7 @@ import { defineCacheId } from '../../core/fields/cache-id';
 import { defineField } from '../../core/fields/define-field';
 import { orderMembersByName, pageByName } from '../../core/lists/by-member';
 import { pageToConnection, withNodes } from '../../core/lists/paging';
-import { pageAmong } from '../../core/lists/sorting';
+import { pageOfAll, pageAmong } from '../../core/lists/sorting';
 import type { Viewer } from '../../core/rights/viewer';
 import { BasketsArgs, LinesArgs } from './round.args';
 import { basketDraftShape, basketShape } from './basket-shapes';
@@ -22,7 +22,7 @@ import { basketContents, basketStatus, draftBasket, toShownSums } from './basket
 import { loadLineChanges } from './line-changes';
 import { nothingAhead, loadPaidAheadFinder } from './paid-ahead';
 import { isAtAskedPlace, loadPlaces, rankOfPlace } from './places';
-import { loadRound, pageOfAll, requireListedArticle, seesBaskets, type LoadedRound } from './reading';
+import { loadRound, requireListedArticle, seesBaskets, type LoadedRound } from './reading';
 
 const waitsFor = [orderRounds, directory];
 

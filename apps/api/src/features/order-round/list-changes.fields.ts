@@ -18,7 +18,8 @@ import { defineField } from '../../core/fields/define-field';
 import { PageArgs } from '../../core/fields/general.args';
 import { connectionType } from '../../core/graphql/types/connection';
 import { findOrderedLines, listCostShape, priceByLists, findTermsAndReplacedVersion } from './comparison.fields';
-import { loadArticles, pageOfAll } from './reading';
+import { pageOfAll } from '../../core/lists/sorting';
+import { loadArticles } from './reading';
 
 const changeKindSchema = enumSchema('ArticleChangeKind', 'How an article differs from the list before.', {
   DEARER: 'Its list price is higher.',

@@ -18,11 +18,9 @@ import {
 import type { ReadModels } from '@jointly/installation';
 import { oncePerState, orThrow } from '@jointly/kernel';
 import type { Connection } from '../../core/graphql/types/connection';
-import type { PageArgs } from '../../core/fields/general.args';
-import { pageToConnection } from '../../core/lists/paging';
 import { plain } from '../../core/lists/search';
 import type { Viewer } from '../../core/rights/viewer';
-import { pageAmong } from '../../core/lists/sorting';
+import { pageOfAll } from '../../core/lists/sorting';
 import type { ArticlesArgs } from './round.args';
 
 export interface LoadedRound {
@@ -73,12 +71,6 @@ export const seesBaskets = (viewer: Viewer, { disclosure }: Pick<Round, 'disclos
   viewer.seesMembers || viewer.holds('INSPECTOR') || disclosure === 'OPEN';
 
 export const seesOrder = (viewer: Viewer, { disclosure }: Round): boolean => viewer.seesTotals || disclosure === 'OPEN';
-
-/** Returns the requested page of a list that is in memory. An entry's position serves as its cursor. */
-export function pageOfAll<Entry>(entries: readonly Entry[], args: PageArgs): Connection<Entry> {
-  const numberedEntries = entries.map((entry, index) => ({ entry, since: index + 1 }));
-  return pageToConnection({ ...pageAmong(numberedEntries, args), total: entries.length }, ({ entry }) => entry);
-}
 
 /**
  * Returns the text of an article in which searches look. It is cached for each article, since a list has up to 10,000

@@ -1,7 +1,7 @@
 // The course of each target of a cluster's plan over time.
 import { Type } from '@sinclair/typebox';
 import { mapAsync, memoize, zip } from 'es-toolkit';
-import { instantSchema, localTime, nameSchema, type ClusterIndicator } from '@jointly/domain';
+import { instantSchema, nameSchema, type ClusterIndicator } from '@jointly/domain';
 import { targetsByResultsBefore } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import {
@@ -18,7 +18,7 @@ import {
 import { clusterShape, defineDocument, type ClusterDocument, type Scope } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
-import { listMonthEnds } from '../../core/lists/period';
+import { listMonthEnds, listQuarterEnds } from '../../core/lists/period';
 import { requireAssociation } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
 import { limitFigures } from './agency';
@@ -62,9 +62,10 @@ async function listMoments(viewer: Viewer, { startsAt }: Plan, periodEnd: Instan
   const start = isAgency ? await lastQuarterEnd(models, startsAt) : startsAt;
   const end = isAgency ? await lastQuarterEnd(models, periodEnd) : earliest(periodEnd ?? afterNow, afterNow);
   if (end <= startsAt) return [end];
-  const monthEnds = [...listMonthEnds(latest(start, daysAfter(end, -daysInTenYears)), end, timeZone)];
+  const shownFrom = latest(start, daysAfter(end, -daysInTenYears));
+  const monthEnds = [...listMonthEnds(shownFrom, end, timeZone)];
   if (!isAgency && monthEnds.length <= mostMonths) return [start, ...monthEnds];
-  return [start, ...monthEnds.filter((at) => at === end || localTime(at, timeZone).month % 3 === 1)];
+  return [start, ...listQuarterEnds(shownFrom, end, timeZone)];
 }
 
 async function countActions(scope: Scope, moments: readonly Instant[], models: ReadModels): Promise<number[]> {

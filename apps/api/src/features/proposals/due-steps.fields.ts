@@ -23,7 +23,7 @@ export const dueSteps = defineField(JointAction, 'dueSteps', {
   description:
     'What is due here, the most urgent first. The `persons` of a step can take it now; without any, it waits for members or for a role that nobody has. While members are still answering, they get only the approvals that they may see.',
   type: [toDoShape],
-  cost: 1_000,
+  cost: 300,
   waitsFor: [...whoMayDecide.waitsFor, accounts, readModelsOfKinds()],
   async answer(viewer, { id }, models) {
     const [action] = (await nodesShownTo(viewer, [id], models)) as [Listed];

@@ -35,7 +35,7 @@ class ProposalsArgs implements ListPage {
 
   @OptionalArg(
     ID,
-    'With `statuses`, `mine` or `aboutRecords`: only those about this joint action, agreement or dispute.',
+    'Only those about this joint action, agreement or dispute. It needs `statuses`, `mine` or `aboutRecords`.',
   )
   about?: string | null;
 

@@ -3,6 +3,7 @@
 import { mapAsync } from 'es-toolkit';
 import type { GraphQLFieldResolver, GraphQLSchema } from 'graphql';
 import { formatMoney, orThrow, type Money, type SealedAt } from '@jointly/kernel';
+import type { Connection } from '../types/connection';
 import type { Link, LoadLinked } from '../types/links';
 import type { RequestContext } from '../context';
 import { listObjectTypes } from './object-types';
@@ -45,8 +46,8 @@ export interface DocumentReader {
 }
 
 /**
- * Sets the resolvers of sealed fields, of links and of `Money.amount`. So a value is decrypted, looked up or formatted
- * only if a client asks for its field.
+ * Sets the resolvers of sealed fields, of links, of `totalCount` and of `Money.amount`. So a value is decrypted, looked
+ * up, counted or formatted only if a client asks for its field.
  */
 export function documentFields(schema: GraphQLSchema, { open, linked }: DocumentReader): GraphQLSchema {
   for (const type of listObjectTypes(schema)) {
@@ -55,6 +56,8 @@ export function documentFields(schema: GraphQLSchema, { open, linked }: Document
       if (sealed) field.resolve = sealedResolver(field, open);
       if (link) field.resolve = linkResolver(link, linked);
     }
+    const totalCount = type.name.endsWith('Connection') ? type.getFields()['totalCount'] : undefined;
+    if (totalCount) totalCount.resolve = (page: Connection<unknown>) => page.totalCount ?? page.count?.() ?? null;
     if (type.name === 'Money') {
       const amountField = orThrow(type.getFields()['amount'], 'the field Money.amount');
       amountField.resolve = (money: Money) => formatMoney(money);

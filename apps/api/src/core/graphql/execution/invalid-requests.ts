@@ -4,7 +4,7 @@ import { executeSync, getOperationAST, getVariableValues, type ExecutionArgs, ty
 /** The code that Mercurius gives to the faults that it finds in a request itself. */
 export const invalidRequestCode = 'MER_ERR_GQL_VALIDATION';
 
-const invalidRequest = (errors: readonly GraphQLError[]): Error =>
+export const invalidRequest = (errors: readonly GraphQLError[]): Error =>
   Object.assign(new Error('The GraphQL request is invalid.'), { code: invalidRequestCode, errors });
 
 /**

@@ -6,7 +6,7 @@ import { Fault } from '../../http/fault';
 import { errorBody, graphqlResponse, negotiate, sendFault } from '../../http/respond';
 import { findAbsentFields, type AbsentFields } from '../absent-fields';
 import { requestContext, type RequestContext, type ServerCalendar } from '../context';
-import { costOfDocument, costOfList, costOfParsing, costRule } from '../limits/cost';
+import { costOfList, costOfParsing, costOfRequest, costRule, describeExcess } from '../limits/cost';
 import { limitKeptDocuments } from '../limits/kept-documents';
 import { bareDates } from './bare-dates';
 import { isCompilable } from './compilable';
@@ -17,7 +17,7 @@ import { leanFields } from './lean-fields';
 import { completeSchema } from './complete-schema';
 import { noSubscription } from '../limits/no-subscription';
 import { finishAnswer, formatErrors, located } from './format-errors';
-import { invalidRequestCode, requireExecutable } from './invalid-requests';
+import { invalidRequest, invalidRequestCode, requireExecutable } from './invalid-requests';
 import { recordedMutations, type MutationRequest } from './recorded-mutations';
 import { translatedRefusals } from './refusal-language';
 import { oneMutation } from '../limits/one-mutation';
@@ -62,8 +62,9 @@ export const graphqlOptions = (
     preExecution: prepareExecution(budget),
     async onResolution(execution, context) {
       await finishAnswer(execution, context);
-      const { permitted, incomplete } = context as unknown as RequestContext;
+      const { permitted, incomplete, unknownValues } = context as unknown as RequestContext;
       if (incomplete?.size) merge(execution, { extensions: { incomplete: [...incomplete].toSorted() } });
+      if (unknownValues) merge(execution, { extensions: { unknownValues } });
       // An auditor gets accounts only for the period of their permit, whichever dates they ask for. The answer says so.
       const { start, end } = permitted ?? {};
       const isLimitedToPeriod = Boolean(start ?? end);
@@ -114,8 +115,10 @@ const prepareExecution =
     const isQuery = getOperationAST(document, request.operationName)?.operation === OperationTypeNode.QUERY;
     if (isQuery && !request.reader) request.incomplete = new Set();
     if (!variableValues) requireExecutable(request.sent);
-    const cost = costOfDocument(document) + costOfList(totalTextLength(variableValues ?? {}));
-    budget.spend(request.holder, cost, request.isPage);
+    const cost = costOfRequest(request.sent);
+    if (cost > limits.cost) throw invalidRequest([new GraphQLError(describeExcess(cost, limits.cost))]);
+    request.spend = (work) => budget.spend(request.holder, work, request.isPage);
+    request.spend(cost + costOfList(totalTextLength(variableValues ?? {})));
     // Mercurius always interprets a document that this hook returns.
     return isCompilable(document) ? undefined : { document };
   };

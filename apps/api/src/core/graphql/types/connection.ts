@@ -18,6 +18,8 @@ export interface Connection<Node> {
   readonly nodes: readonly Node[];
   readonly pageInfo: Static<typeof pageInfoShape>;
   readonly totalCount?: number | null;
+  /** Counts the entries of a list that has no `totalCount`. */
+  readonly count?: () => Promise<number | null>;
 }
 
 /** The connection type of a node type, by Relay's convention. */
@@ -45,7 +47,10 @@ export function connectionType(shape: EntityShape, name = typeName(shape)): Type
     @Field(() => pageInfo, { description: 'Whether there are pages before and after it, and how to get them.' })
     pageInfo!: object;
 
-    @Field(() => Int, { nullable: true, description: 'The number on all pages. Null if counting takes too long.' })
+    @Field(() => Int, {
+      nullable: true,
+      description: 'The number of entries on all pages that the viewer may see. Null if counting takes too long.',
+    })
     totalCount!: number | null;
   }
   return Page;
