@@ -83,7 +83,11 @@ test('Every query counts what the viewer may see, and gives no plausible answer 
         (arg) => !/hint|adds|leave/.test(reasonsForNoCheck[arg.name] ?? '') || findIdKind(field.name, arg.name),
       ))
         for (const id of ['nobody', 'purchase_0123', 'consortium_0123']) {
-          const call = writeCall(field, { [name]: `"${id}"`, first: '5' });
+          const call = writeCall(field, {
+            [name]: `"${id}"`,
+            first: '5',
+            ...(name === 'about' && { statuses: '[OPEN]' }),
+          });
           if (!call) continue;
           const { body } = await coordinator.send(
             `{ ${call} ${isLeafType(getNamedType(field.type)) ? '' : '{ __typename }'} }`,

@@ -8,7 +8,7 @@ import { caughtUp } from '../support/harness/caught-up';
 import type { Client } from '../support/harness/client';
 import { freshDirectory, SpawnedServer } from '../support/harness/spawned-server';
 import { afterTest, step } from '../support/harness/story';
-import { flour } from '../support/scenes/records';
+import { flour } from '../support/scenes/flour';
 import { kg, opening } from '../support/scenes/village';
 import { Listener } from './live/listener';
 
@@ -84,7 +84,7 @@ test('A developer builds a live, paged and filtered feed, a member’s history a
     await coordinator.does('recordJointAction', flour(village, { title: 'Not approved', happenedAt: '2026-01-02' }));
     await officer.message(startsWith('Not approved'));
     const demand = { purchaseId, enterpriseId: rival!.enterpriseId, termsVersion: 1, quantity: kg(777) };
-    await rival!.by.does('reviseDemand', demand);
+    await rival!.by.does('registerDemand', demand);
     // Several beats, on which a message would have been sent.
     await pause(1_000);
     await coordinator.does('openBulkPurchase', { ...opening(village), title: 'Sacks' });

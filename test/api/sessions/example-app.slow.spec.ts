@@ -130,7 +130,7 @@ describeInBrowser('A member who uses the example app on another origin', () => {
       .bulkPurchases;
     await feed.getByRole('heading', { name: `Joint actions (${totalCount})` }).waitFor();
     expect(await feed.getByRole('listitem').first().innerText()).toMatch(
-      /^Seed lot 11\nPurchase, gathering\. Opened on .*2026/,
+      /^Seed lot 11\nPurchase, preparing\. Opened on .*2026/,
     );
     expect(await feed.getByRole('listitem').count()).toBe(10);
     await feed.getByRole('button', { name: 'Older' }).click();

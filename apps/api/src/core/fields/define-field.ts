@@ -5,7 +5,7 @@
 // - With `waitsFor` and `answer`, it is a query. The server waits for the read models, and passes in the `Viewer`.
 // - With `resolve` and perhaps `inject`, it is a plain resolver. It gets the parent's document and Nest's providers.
 import type { Type } from '@nestjs/common';
-import { once } from 'es-toolkit';
+import { omit, once } from 'es-toolkit';
 import type { Identified } from '../entities/entity-registry';
 import { PageArgs } from './general.args';
 import type { QueryDefinition } from '../queries/query';
@@ -41,9 +41,6 @@ type QueryField = Signature<object> & QueryDefinition<object, object | boolean |
 
 /** What a field with a query costs in the work budget, unless it sets its own `cost`. */
 const queryCost = 20;
-
-/** A list that costs more is not read to its end for `totalCount`. */
-const costliestCounted = 100;
 
 /** Declares a field that `resolve` computes, because it needs the parent's whole document or a provider. */
 export function defineField<Source, const Services extends readonly Provided[] = []>(
@@ -88,25 +85,27 @@ function askAboutParent(query: QueryField): Resolve {
 }
 
 /** A field whose arguments extend `PageArgs` answers with one page. */
-function withPaging({ args: Args, cost = queryCost }: QueryField, resolve: Resolve): Resolve {
+function withPaging({ args: Args, cost = queryCost, isCounted = true }: QueryField, resolve: Resolve): Resolve {
   const isPaged = Args === PageArgs || Args?.prototype instanceof PageArgs;
   if (!isPaged) return resolve;
   return async (parent, args, request, services) => {
-    const read = (pageArgs: object, { ask } = request) =>
+    const read = (pageArgs: PageArgs, { ask } = request) =>
       resolve(parent, pageArgs, { ...request, ask }, services) as Promise<Connection<unknown> | null>;
     const page = await relayPage(args as PageArgs, read);
     if (!page || typeof page.totalCount === 'number') return page;
-    const { after, before, first, last, ...filter } = args as PageArgs;
-    const isWholeList = !after && !before && !page.pageInfo.hasNextPage && !page.pageInfo.hasPreviousPage;
-    if (isWholeList) return { ...page, totalCount: page.edges.length };
-    if (cost > costliestCounted) return page;
-    const count = () => {
+    if (isWholeList(page, args as PageArgs)) return { ...page, totalCount: page.edges.length };
+    if (!isCounted) return page;
+    const count = once(() => {
       const counting = { ...request, ask: request.askIn({ ...request.context, isCounting: true }) };
-      return countEntries((pageArgs) => read({ ...filter, ...pageArgs }, counting), request.context);
-    };
-    return { ...page, count: once(count) };
+      const filter = omit(args as PageArgs, ['last', 'before']);
+      return countEntries((pageArgs) => read({ ...filter, ...pageArgs }, counting), cost, request.context);
+    });
+    return { ...page, count };
   };
 }
+
+const isWholeList = ({ pageInfo }: Connection<unknown>, { after, before }: PageArgs): boolean =>
+  !after && !before && !pageInfo.hasNextPage && !pageInfo.hasPreviousPage;
 
 /** The fields that these files export, as providers for a module. Import each file with `import * as`. */
 export const collectFields = (...files: readonly Readonly<Record<string, unknown>>[]): Type[] =>

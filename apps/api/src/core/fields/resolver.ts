@@ -34,6 +34,8 @@ export interface Signature<Args> {
   readonly cost?: number;
   /** For a plain list that is costly to answer whole: the default and the largest value of its argument `first`. */
   readonly pageSize?: number;
+  /** False for a connection that must not be read to its end for `totalCount`, since each entry takes much work. */
+  readonly isCounted?: false;
   /** Set if the value is stored encrypted. Clients get its plain text. */
   readonly sealed?: true | undefined;
   readonly guard?: Type<CanActivate>;

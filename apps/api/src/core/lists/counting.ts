@@ -7,27 +7,33 @@ import { PerRequest } from '../graphql/per-request';
 import type { Connection } from '../graphql/types/connection';
 import { readKnown } from '../http/fault';
 
-/** One request counts this many entries at most, in all its lists together. */
-const mostCounted = 5_000;
-const entriesAtOnce = 500;
-const costOfEntry = 2;
+/** The work that one request may spend on counting, in all its lists together. It is 5,000 entries of most lists. */
+const mostWork = 10_000;
+const entriesAtOnce = 250;
 
 type ReadPage = (page: PageArgs) => Promise<Connection<unknown> | null>;
 
-/** How many entries a request may still count, once its earlier counts are done. */
+/** The work that a request has left, once its earlier counts are done. So its lists are counted one after another. */
 const allowances = new PerRequest<Promise<number>>();
 
-/** Counts a list. It is null if the list is too long, or the viewer's work budget is used up. */
-export function countEntries(read: ReadPage, context: RequestContext): Promise<number | null> {
-  const allowance = allowances.get(context) ?? Promise.resolve(mostCounted);
-  const count = allowance.then((most) => countUpTo(most, read, context)).catch(nullIfRefused);
+/**
+ * Counts a list. The count is null if the list is too long, or the viewer's work budget is used up.
+ * @param costOfPage the cost of the list's field, which covers 100 entries
+ */
+export function countEntries(read: ReadPage, costOfPage: number, context: RequestContext): Promise<number | null> {
+  const costOfEntry = Math.max(2, costOfPage / 100);
+  const allowance = allowances.get(context) ?? Promise.resolve(mostWork);
+  const spend = (entries: number) => context.spend?.(entries * costOfEntry);
+  const count = allowance.then((work) => countUpTo(work / costOfEntry, read, spend)).catch(nullIfRefused);
   // A count that was given up has used the whole allowance.
-  const rest = Promise.all([allowance, count.catch(() => null)]).then(([most, counted]) => most - (counted ?? most));
+  const rest = Promise.all([allowance, count.catch(() => null)]).then(([work, entries]) =>
+    entries === null ? 0 : work - entries * costOfEntry,
+  );
   allowances.set(context, rest);
   return count;
 }
 
-async function countUpTo(most: number, read: ReadPage, { spend }: RequestContext): Promise<number | null> {
+async function countUpTo(most: number, read: ReadPage, spend: (entries: number) => void): Promise<number | null> {
   let count = 0;
   let after: string | null = null;
   // An auditor's pages can be short, so each page that has a successor counts as full here.
@@ -35,7 +41,7 @@ async function countUpTo(most: number, read: ReadPage, { spend }: RequestContext
     const page = await read({ first: entriesAtOnce, after });
     if (!page) return null;
     count += page.edges.length;
-    spend?.(page.edges.length * costOfEntry);
+    spend(page.edges.length);
     if (!page.pageInfo.hasNextPage) return count;
     after = page.pageInfo.endCursor;
     await nextTurn();

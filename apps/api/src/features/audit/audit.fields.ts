@@ -31,6 +31,7 @@ export const historyEntries = defineField('Query', 'history', {
   type: History,
   args: HistoryArgs,
   cost: 600,
+  isCounted: false,
   waitsFor: [history],
   async answer(viewer, args, models): Promise<Connection<HistoryEntry>> {
     // `inspect` records what an auditor looks at, and returns what the auditor's permit allows to see.
@@ -68,6 +69,7 @@ export const eventsOfFigure = defineField('Query', 'explanation', {
   type: History,
   args: FigureArgs,
   cost: 600,
+  isCounted: false,
   waitsFor: [facts, history],
   async answer(viewer, args, models): Promise<Connection<HistoryEntry> & WithTrust> {
     const { figure, enterpriseId, actionId, asOf = null } = args;

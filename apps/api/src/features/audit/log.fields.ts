@@ -83,6 +83,7 @@ export const logEntries = defineField('Query', 'logEntries', {
   description: `Events with their figures, approvers and papers, the oldest first. Only the first page has a \`totalCount\`. Events outside a permit are left out. A permit that names joint actions needs one of them as \`aboutId\`. Members use \`JointAction.myHistory\`. ${underPermit}`,
   type: connectionType(logEntryShape),
   args: EntriesArgs,
+  isCounted: false,
   knownValues: {
     type: { isKnown: (type) => eventSchemas.has(type), advice: 'Use a type of docs/reference/events.md.' },
   },
