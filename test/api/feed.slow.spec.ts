@@ -2,14 +2,14 @@
 import { readFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { sumBy } from 'es-toolkit';
-import { villageWithSecrets } from '../security/permissions/secrets';
+import { upload, villageWithSecrets } from '../security/permissions/secrets';
 import { markers } from '../security/permissions/markers';
 import { caughtUp } from '../support/harness/caught-up';
 import type { Client } from '../support/harness/client';
 import { freshDirectory, SpawnedServer } from '../support/harness/spawned-server';
 import { afterTest, step } from '../support/harness/story';
 import { flour } from '../support/scenes/flour';
-import { kg, opening } from '../support/scenes/village';
+import { birr, kg, opening } from '../support/scenes/village';
 import { Listener } from './live/listener';
 
 const manual = readFileSync('docs/feed-and-dashboard.md', 'utf8');
@@ -125,8 +125,17 @@ test('A developer builds a live, paged and filtered feed, a member’s history a
   });
 
   await step('gets quarters that equal one question for each, in the association’s time zone', async () => {
-    await coordinator.doesApproved('recordJointAction', flour(village, { title: 'Autumn', happenedAt: '2025-09-30' }));
-    await coordinator.doesApproved('recordJointAction', flour(village, { title: 'Winter', happenedAt: '2025-10-01' }));
+    // The last day of one quarter, and the first of the next.
+    for (const [happenedAt, amount] of [
+      ['2025-09-30', birr(400)],
+      ['2025-10-01', birr(450)],
+    ] as const) {
+      const evidence = await upload(server, 'coordinator', `The bill of ${happenedAt}`);
+      await coordinator.doesApproved(
+        'recordJointAction',
+        flour(village, { happenedAt, comparedAt: happenedAt, amount, evidence }),
+      );
+    }
     for (const [client, enterpriseId] of [[coordinator], [owner!.by, owner!.enterpriseId]] as const) {
       const ask = async (from: string, until: string) =>
         (await client.ask(dashboard!, { from, until, enterpriseId })).results;

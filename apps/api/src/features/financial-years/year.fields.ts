@@ -68,6 +68,7 @@ export const journal = defineField('Query', 'journal', {
     'The double entries of a period with their account numbers, in the order in which they were recorded, or `byDay`.',
   type: connectionType(journalEntryShape),
   args: JournalArgs,
+  isCounted: false,
   cost: 200,
   waitsFor,
   async answer(viewer, args, models) {
