@@ -63,6 +63,9 @@ export async function castFor(server: SpawnedServer, roles: readonly string[]) {
     closeSuggestion: await suggest(),
     recordId: recorded['recordId'],
     recordedAction: recorded['recordId'],
+    // Only a record's payer may send these, and the scene has none. An unknown record leaves the roles to decide.
+    markRepaid: 'recorded_purchase_none',
+    withdrawSplit: 'recorded_purchase_none',
     assetId,
     bookingId,
     seriesId,

@@ -38,7 +38,7 @@ export function requestsAbout(named: Named, idempotencyKey: string): readonly [R
       ...(partId &&
         (name.endsWith('LostPhone')
           ? { personId: partId }
-          : { itemId: partId, costId: partId, invoiceId: partId, suggestionId: partId })),
+          : { itemId: partId, costId: partId, invoiceId: partId, suggestionId: partId, recordId: partId })),
     };
     return {
       name,

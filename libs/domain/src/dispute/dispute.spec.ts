@@ -52,6 +52,12 @@ const corrects = ({ world }: AssetStory, action: Action, birr: number) =>
   );
 
 describe('A dispute about a bill', () => {
+  it('is the member’s to open, and an officer is told so', () => {
+    const { disputes, line } = billed();
+    const { refusal } = disputes.opens(line, { side: 'ASSOCIATION' }, coordinator);
+    expect(refusal?.message).toBe('This has to be done by the enterprise’s own delegate.');
+  });
+
   it('halves the bill and sets a new due date once two uninvolved people agree on that outcome', () => {
     const { story, disputes, line } = billed();
     const opened = disputes.opens(line);

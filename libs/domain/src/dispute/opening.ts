@@ -119,9 +119,10 @@ function isDecidedDebt({ account }: Lookups, id: string): boolean {
  * the member's account. It needs no dispute to correct an amount that it is owed.
  */
 const lineExists: Rule = ({ data: { line, lineId, side } }, _state, known) => {
+  if (!line) return noSuch('item or promise', 'lineId');
   const isOwedToMember = () => (findDisputedItem(known, lineId)?.minor ?? 0) < 0;
   const maySideDispute = side !== 'ASSOCIATION' || isOwedToMember();
-  return line && maySideDispute ? undefined : noSuch('item or promise', 'lineId');
+  return maySideDispute ? undefined : refusal('NOT_PERMITTED', { who: 'the enterprise’s own delegate' });
 };
 
 const isRecent: Rule = ({ data: { line }, now }, _state, { association }) => {

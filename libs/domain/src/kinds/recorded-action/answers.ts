@@ -14,7 +14,7 @@ import { actsFor, noEnterprise } from '../../party-states/enterprise/state';
 import type { RecordPart } from './events';
 import { listAskedMembers } from './member-debts';
 import { hasSamePayers } from './payers';
-import { memberRecordCommand, type RecordRule } from './record-command';
+import { memberRecordCommand, seesRecord, type RecordRule } from './record-command';
 import { refusal } from './refusals';
 import type { RecordShare } from './shares';
 import { describeBurden, findPart, type RecordedAction } from './state';
@@ -25,10 +25,9 @@ import { enterpriseStream } from '../../framework/streams';
 
 export const daysToObject = 90;
 
-/** Those who have no part in a split don't learn that it exists. */
-const hasPart: RecordRule<ByEnterprise> = ({ current, split }, { data }) => {
-  if (findPart(current, data.enterpriseId)) return undefined;
-  return split ? noSuch('record', 'recordId') : noSuch('participant', 'enterpriseId');
+const hasPart: RecordRule<ByEnterprise, AssociationLookups> = (record, command, known) => {
+  if (findPart(record.current, command.data.enterpriseId)) return undefined;
+  return seesRecord(record, command, known) ? noSuch('participant', 'enterpriseId') : noSuch('record', 'recordId');
 };
 
 /** What the member agrees to pay by confirming, in minor units. The delegate's mandate has to cover it. */

@@ -15,7 +15,7 @@ import { everMandated } from '../../party-states/enterprise/state';
 import { lookUpMembers } from './approvals';
 import type { RecordedActionEvent } from './events';
 import { findMemberDebt, listMemberDebts, type noDebt } from './member-debts';
-import { memberRecordCommand } from './record-command';
+import { memberRecordCommand, seesRecord } from './record-command';
 import { refusal } from './refusals';
 import type { RecordedAction } from './state';
 import { maxRecordRows } from './statement';
@@ -66,11 +66,12 @@ function listNewMarks(record: RecordedAction, { enterpriseId, repayments = [] }:
   return marks.filter(({ total, debt, newGivenUp }) => total.minor !== debt.repaid || newGivenUp);
 }
 
-/** Only a member that is or was owed something can mark. Others are not even told that the record exists. */
-const isCreditor: Rule = (record, { data }) =>
-  listDebts(record).some(({ creditorId }) => creditorId === data.enterpriseId)
-    ? undefined
-    : noSuch('record', 'recordId');
+/** Only a member that is or was owed something can mark. */
+const isCreditor: Rule = (record, command, known) => {
+  if (listDebts(record).some(({ creditorId }) => creditorId === command.data.enterpriseId)) return undefined;
+  if (!seesRecord(record, command, known)) return noSuch('record', 'recordId');
+  return refusal('NOT_PERMITTED', { who: 'the member that is owed the money' });
+};
 
 const namesEachOnce: Rule = (_record, { data: { repayments = [] } }) =>
   uniq(repayments.map(({ debtorId }) => debtorId)).length === repayments.length

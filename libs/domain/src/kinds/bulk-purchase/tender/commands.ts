@@ -128,8 +128,11 @@ function listLinkSenders(tender: Tender | undefined, now: Instant): PersonId[] {
 export const linksAwaitedFrom = (tender: Tender | undefined, now: Instant): PersonId[] =>
   tender?.move?.wereLinksSent ? [] : listLinkSenders(tender, now);
 
-const actorHasLinksToSend: PurchaseRule = ({ tender }, { now, actor }) =>
-  listLinkSenders(tender, now).some((person) => person === actor) ? undefined : tenderNotFound;
+const actorHasLinksToSend: PurchaseRule = ({ tender }, { now, actor }) => {
+  if (tender && takesBids(tender, now) && !linkHolders(tender).some((person) => person === actor))
+    return refusal('NOT_PERMITTED', { who: 'the person who prepared or approved the invitation' });
+  return listLinkSenders(tender, now).some((person) => person === actor) ? undefined : tenderNotFound;
+};
 
 export const RecordLinksSent = purchaseCommand({
   type: 'RecordLinksSent',

@@ -109,6 +109,8 @@ describe('Invited suppliers', () => {
     expect(awaited()).toEqual([coordinator, committee]);
     expect([sends(cda), sends(coordinator), sends(coordinator)]).toEqual(['NOT_PERMITTED', undefined, 'NOT_FOUND']);
     expect(awaited()).toEqual([committee]);
+    story.grant(treasurer, 'AWARD_COMMITTEE');
+    expect(sends(treasurer)).toBe('NOT_PERMITTED');
     story.wait(closesIn);
     expect(awaited()).toEqual([]);
   });

@@ -3,7 +3,6 @@ import { Type } from '@sinclair/typebox';
 import { accept, described, orThrow } from '@jointly/kernel';
 import { coordinatorsAndTreasurers, type AssociationLookups, type MemberLookups } from '../../../authority';
 import { enterpriseOfCommand, withEnterprise } from '../../../framework/lookups';
-import { noSuch } from '../../../framework/refusals';
 import { enterpriseIdSchema, objectionSchema, positiveIntegerSchema } from '../../../framework/schemas';
 import { everMandated } from '../../../party-states/enterprise/state';
 import { lookUpMembers } from '../approvals';
@@ -12,7 +11,7 @@ import { describeDecision, noOtherChangeWaits } from '../recording';
 import { refusal } from '../refusals';
 import { isVouchedFor } from './counting';
 import { onlyOfficersCorrect } from './limits';
-import { isPayersDelegate } from './rules';
+import { isAuthor, isPayersDelegate } from './rules';
 
 const checkFields = {
   version: described(positiveIntegerSchema, 'The record’s `version` as the officer saw it.'),
@@ -54,7 +53,7 @@ export const WithdrawSplit = {
     lookups: withEnterprise,
     allowed: [isPayersDelegate],
     rules: [
-      ({ split }, { data }) => (split?.by === data.enterpriseId ? undefined : noSuch('record', 'recordId')),
+      isAuthor('recordId'),
       (record, { actor }) =>
         record.current && !isVouchedFor(record.current)
           ? noOtherChangeWaits(record, 'WithdrawSplit', actor)

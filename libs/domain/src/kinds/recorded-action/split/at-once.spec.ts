@@ -155,7 +155,7 @@ describe('Under the rule `splitsAtOnce`, a split', () => {
     const story = confirmed();
     const withdraw = (enterpriseId: typeof ana) =>
       story.tries(records.WithdrawSplit, { enterpriseId, reason }, delegateOf(enterpriseId));
-    expect([ben, ana].map((id) => typesOf(withdraw(id)))).toEqual(['NOT_FOUND', ['RecordedActionWithdrawn']]);
+    expect([ben, ana].map((id) => typesOf(withdraw(id)))).toEqual(['NOT_PERMITTED', ['RecordedActionWithdrawn']]);
     expect(story.debts).toEqual([]);
   });
 });

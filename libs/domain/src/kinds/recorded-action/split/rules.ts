@@ -5,6 +5,7 @@ import { inputRefusal, type Currency, type Money, type Policy, type Refusal } fr
 import { getRules, isClusterAgent, listOfficers, type MemberLookups } from '../../../authority';
 import { requireExisting } from '../../../framework/existing';
 import { findFirstRefusal } from '../../../framework/first-refusal';
+import type { ByEnterprise } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
 import { moneyRefusal } from '../../../joint-action/amounts';
 import { calendarLater, startOfDay } from '../../../parts/time-zone';
@@ -13,6 +14,7 @@ import { everMandated, isMember, mandateFor } from '../../../party-states/enterp
 import { lookUpMembers } from '../approvals';
 import { datesRefusal } from '../dates';
 import { recordFiguresRefusal } from '../figures';
+import { seesRecord, type RecordRule } from '../record-command';
 import { noOtherChangeWaits } from '../recording';
 import { refusal } from '../refusals';
 import { findCurrentVersion, findPart, isWaitingForFirstApproval } from '../state';
@@ -37,10 +39,22 @@ export const isPayersDelegate: Policy<unknown, unknown, MemberLookups> = (
   return isMember(payer) ? undefined : refusal('NOT_A_MEMBER');
 };
 
-/** Anybody else's record gets the same answer as one that does not exist. */
-const correctsOwnSplit: SplitPolicy = ({ data, actor }, state) => {
+/** A member can correct or withdraw only a split that it has entered itself. */
+export const isAuthor =
+  (recordField: string): RecordRule<ByEnterprise, MemberLookups> =>
+  (record, command, known) => {
+    if (record.split?.by === command.data.enterpriseId) return undefined;
+    if (!seesRecord(record, command, known)) return noSuch('record', recordField);
+    if (!record.split) return onlyOfficersCorrect();
+    return refusal('NOT_PERMITTED', { who: 'the member that entered it, or by an officer' });
+  };
+
+const correctsOwnSplit: SplitPolicy = (command, state, known) => {
+  const { data, actor } = command;
   if (!data.corrects) return undefined;
-  if (state.status === 'ABSENT' || state.split?.by !== data.enterpriseId) return noSuch('record', 'corrects');
+  if (state.status === 'ABSENT') return noSuch('record', 'corrects');
+  const authorRefusal = isAuthor('corrects')(state, command, known);
+  if (authorRefusal) return authorRefusal;
   const { current } = state;
   const isAsTyped = current ? current.splitBy && !current.isCorrectedByOfficers : isWaitingForFirstApproval(state);
   return isAsTyped ? noOtherChangeWaits(state, 'SplitExpense', actor) : onlyOfficersCorrect();

@@ -152,7 +152,10 @@ describe('A split', () => {
     const officersRecord = story.id;
     const { id } = approved({}, story);
     const correctAsRival = (corrects: string) => story.splits({ ...row(2), corrects }).refusal;
-    expect([id, officersRecord].map(correctAsRival)).toEqual(Array(2).fill(correctAsRival('recorded_purchase_0')));
+    expect([id, officersRecord].map((shownId) => correctAsRival(shownId)?.message)).toEqual([
+      'This has to be done by the member that entered it, or by an officer.',
+      'This has to be done by somebody with the role coordinator or treasurer.',
+    ]);
     const answers = [1, 2, 3, 4, 5, 6].map((paid) => story.splits({ corrects: id, paid: etb(paid) }).refusal?.code);
     expect(answers.indexOf('NOT_PERMITTED')).toBe(5);
   });
