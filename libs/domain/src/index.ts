@@ -109,7 +109,7 @@ export { progressSchema } from './parts/progress';
 export * from './framework/price';
 export * from './framework/proposals';
 export * from './framework/changes';
-export { listAbsentFields, restatingCommands, withValueAt } from './catalogue/restating';
+export { findValueAt, listAbsentFields, restatingCommands, withValueAt } from './catalogue/restating';
 export { listProposalChanges } from './catalogue/changes';
 export { confirmedPaperCommandId } from './parties/proposals';
 export * from './kinds/campaign';

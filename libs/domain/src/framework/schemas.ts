@@ -73,7 +73,7 @@ export const keyedHashSchema = Type.String({ pattern: '^[A-Za-z0-9_-]{20,80}$' }
 
 export const currencySchema = Type.String({
   pattern: '^[A-Z]{3}$',
-  must: 'be a currency of ISO 4217, such as ETB',
+  must: 'be a currency of ISO 4217 in capital letters, such as ETB or EUR',
 });
 
 /** Text must contain more than blanks, characters that Unicode says are invisible, and the empty Braille pattern. */

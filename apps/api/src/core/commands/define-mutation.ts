@@ -2,8 +2,8 @@ import type { Type } from '@nestjs/common';
 import { Type as Schema } from '@sinclair/typebox';
 import type { AnyCommandDefinition, JsonObject } from '@jointly/kernel';
 import { fieldName } from '../graphql/types/field-name';
-import { domainData, inputType } from '../graphql/types/input';
-import { envelope, type Envelope } from '../graphql/types/mutation-payload';
+import { domainData, explainWrongCurrency, inputType } from '../graphql/types/input';
+import { envelope, type Envelope, type UserError } from '../graphql/types/mutation-payload';
 import { payloadType } from './payload';
 import { defineField, type Instances } from '../fields/define-field';
 import type { FieldRequest, Provided } from '../fields/resolver';
@@ -55,11 +55,18 @@ export function defineMutation<Input extends Envelope, const Services extends re
     type,
     cost,
     inject: providers,
-    resolve(sentInput: object, request, mutations, ...services) {
+    async resolve(sentInput: object, request, mutations, ...services) {
       const input = domainData(inputSchema, sentInput) as unknown as Input;
       const run: MutationRequest['run'] = (...args) => mutations.run(request.context, ...args);
       const keptFields = listKeptFields(name, sentInput, request.context.absentFields);
-      return resolve(input, { ...request, run, keptFields }, ...(services as Instances<Services>));
+      const answer = await resolve(input, { ...request, run, keptFields }, ...(services as Instances<Services>));
+      return { ...answer, userErrors: answer.userErrors.map((error) => blameCurrency(error, sentInput)) };
     },
   });
+}
+
+/** Only the message names the currency. The path stays that of the amount, where programs expect it. */
+function blameCurrency(error: UserError, sentInput: object): UserError {
+  const message = error.code === 'INVALID_INPUT' && explainWrongCurrency(sentInput, error.path);
+  return message ? { ...error, message } : error;
 }

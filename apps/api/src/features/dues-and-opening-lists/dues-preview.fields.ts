@@ -26,7 +26,7 @@ import { consortia, defineDocument, directory, wholeList } from '@jointly/read-m
 import type { ReadModels } from '@jointly/installation';
 import { sortBy } from 'es-toolkit';
 import { Arg } from '../../core/fields/arg-decorators';
-import { domainData, nestedInputType } from '../../core/graphql/types/input';
+import { domainData, explainWrongCurrency, nestedInputType } from '../../core/graphql/types/input';
 import { badInput } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
@@ -106,8 +106,9 @@ export const duesPreview = defineField('Query', 'duesPreview', {
     const { currency } = orThrow(await models.directory.association(), 'the association');
     const amounts = [...terms.rates.map(({ amount }) => amount), terms.joiningFee];
     const [inputRefusal] = inputRefusals(termsSchema, terms);
-    if (inputRefusal || amounts.some((amount) => amount && amount.currency !== currency))
-      throw badInput(inputRefusal?.message ?? `All amounts must be in ${currency}.`);
+    if (inputRefusal) throw badInput(explainWrongCurrency(args.terms, inputRefusal.field) ?? inputRefusal.message);
+    if (amounts.some((amount) => amount && amount.currency !== currency))
+      throw badInput(`All amounts must be in ${currency}.`);
     const { state: earlierBatches } = await models.load<Batches>(batchStream(viewer.association, book ?? undefined));
     const payers = await findPayers(book, models);
     return toPreview(computeDues(terms, payers, earlierBatches), currency);

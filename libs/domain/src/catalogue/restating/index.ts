@@ -10,7 +10,7 @@ import { ofRecords } from './records';
 import { ofRounds } from './rounds';
 import { ofTaxNotes } from './tax-notes';
 
-export { listAbsentFields, withValueAt } from './paths';
+export { findValueAt, listAbsentFields, withValueAt } from './paths';
 
 export const restatingCommands = [
   ofAccounts,

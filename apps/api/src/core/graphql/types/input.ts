@@ -2,8 +2,17 @@
 import type { Type } from '@nestjs/common';
 import { Extensions, Field, InputType } from '@nestjs/graphql';
 import type { TObject, TProperties, TSchema } from '@sinclair/typebox';
-import { unitPrice } from '@jointly/domain';
-import { Decimal, getOrAdd, InvalidMoney, orThrow, parseMoney, type JsonObject, type JsonValue } from '@jointly/kernel';
+import { currencySchema, findValueAt, unitPrice } from '@jointly/domain';
+import {
+  Decimal,
+  getOrAdd,
+  InvalidMoney,
+  isCurrency,
+  orThrow,
+  parseMoney,
+  type JsonObject,
+  type JsonValue,
+} from '@jointly/kernel';
 import { toApiType } from './schema-types';
 
 /**
@@ -89,4 +98,14 @@ function parseAmount(
     if (error instanceof InvalidMoney) return null;
     throw error;
   }
+}
+
+/**
+ * Says what to write, if the amount at this path of the input has an unknown currency. The command's own check can't
+ * tell, since `domainData` has made the whole amount null.
+ */
+export function explainWrongCurrency(sentInput: object, path: string | null | undefined): string | undefined {
+  const currency = findValueAt(sentInput, `${path}.currency`);
+  const isWrong = typeof currency === 'string' && !isCurrency(currency);
+  return isWrong ? `${path}.currency must ${currencySchema.must}.` : undefined;
 }

@@ -3,7 +3,7 @@ import { Type, type TObject } from '@sinclair/typebox';
 import { described, quantityValueSchema as decimal } from '@jointly/kernel';
 import { defineDocument, evidence } from '@jointly/read-models';
 
-const currency = described(Type.String(), 'ISO 4217: ETB, XOF, TND.');
+const currency = described(Type.String(), 'ISO 4217, in capital letters: ETB, XOF, TND.');
 
 const shapes: readonly TObject[] = [
   defineDocument('Money', 'An exact amount. Never a floating-point number.', {

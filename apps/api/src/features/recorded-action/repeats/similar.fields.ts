@@ -8,7 +8,7 @@ import { directory, recordedActionShape, toTradeTerms, trades, type TradeTerms }
 import { getEntityQuery } from '../../../core/entities/entity-registry';
 import { Arg, OptionalArg } from '../../../core/fields/arg-decorators';
 import { defineField } from '../../../core/fields/define-field';
-import { domainData, nestedInputType } from '../../../core/graphql/types/input';
+import { domainData, explainWrongCurrency, nestedInputType } from '../../../core/graphql/types/input';
 import { JointAction } from '../../../core/graphql/types/interfaces';
 import { toApiType } from '../../../core/graphql/types/schema-types';
 import { DateTime } from '../../../core/graphql/types/scalars';
@@ -90,8 +90,9 @@ export const similarActions = defineField('Query', 'similarActions', {
   async answer(viewer, args, models) {
     const { kind, title, supplierId, partyName, reference, sha256: paper, enterpriseIds, exceptId } = args;
     const { total, amount } = domainData(amountsSchema, args) as Record<string, Money | null>;
-    if (!total) throw badInput('total must be an amount in its currency.');
-    if (amount === null) throw badInput('amount must be an amount in its currency.');
+    if (!total) throw badInput(explainWrongCurrency(args, 'total') ?? 'total must be an amount in its currency.');
+    if (amount === null)
+      throw badInput(explainWrongCurrency(args, 'amount') ?? 'amount must be an amount in its currency.');
     const happenedAt = daysAround(args.happenedAt, await loadTimeZone(models)).from;
     const optionalTerms = ifSet({ title, supplierId, partyName, reference, paper, goods: amount?.minor });
     const rows = (enterpriseIds ?? []).map((enterpriseId) => ({ enterpriseId }));
