@@ -263,6 +263,7 @@ test('A bulk purchase goes from its opening to its last payment, and shows what 
         }
         participation(enterpriseId: $enterpriseId) { members { invited committed fulfilled } }
         reliability(enterpriseId: $enterpriseId) { n commitments { k n } }
+        trust(enterpriseId: $enterpriseId) { n commitments { k n } }
         memberStatement(partyId: $enterpriseId, first: 10) {
           nodes { kind balance { amount } }
         }
@@ -278,6 +279,7 @@ test('A bulk purchase goes from its opening to its last payment, and shows what 
     expect(Number(saving.realised.saving.amount)).toBeGreaterThan(2_000);
     expect(actions.participation.members).toEqual([{ invited: 1, committed: 1, fulfilled: 1 }]);
     expect(actions.reliability).toEqual({ n: 1, commitments: { k: 1, n: 1 } });
+    expect(actions.trust).toEqual(actions.reliability);
     expect(actions.memberStatement.nodes.map(({ kind }: { kind: string }) => kind)).toEqual(['CHARGE', 'PAYMENT_IN']);
     expect(actions.memberStatement.nodes[1].balance.amount).toBe('0.00');
   });

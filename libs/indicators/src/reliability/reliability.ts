@@ -45,7 +45,7 @@ const reliabilityStatus = enumSchema('ReliabilityStatus', 'Whether a reliability
 
 export const reliabilityShape = named(
   'Reliability',
-  'Starting from 0.85, the share of its obligations that an enterprise met on time. A late payment counts in part. Each month counts once, recent months more, and a large missed payment up to twelve times.',
+  'The measure of trust. Starting from 0.85, the share of its obligations that an enterprise met on time. A late payment counts in part. Each month counts once, recent months more, and a large missed payment up to twelve times.',
   Type.Object({
     enterpriseId,
     status: described(reliabilityStatus, 'Whether it is published.'),

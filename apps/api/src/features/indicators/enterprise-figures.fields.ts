@@ -42,7 +42,7 @@ export const enterpriseSavings = defineField(enterpriseShape, 'savings', {
 
 export const enterpriseReliability = defineField(enterpriseShape, 'reliability', {
   ...commonOptions,
-  description: `How well it keeps its commitments, weighed by amount and age. Use \`results\` instead to show how many it kept. ${ownOnly}`,
+  description: `The measure of trust: how well it keeps its commitments, weighed by amount and age. Use \`results\` instead to show how many it kept. ${ownOnly}`,
   type: reliabilityShape,
   ...asEnterpriseField(reliability, (figure) => figure),
 });

@@ -131,7 +131,7 @@ class ReliabilityArgs {
 
 export const reliability = defineField('Query', 'reliability', {
   description:
-    'How well an enterprise keeps its commitments, weighed by amount and age. Use `results` instead to show how many commitments were kept. An auditor needs a permit for all joint actions and all times.',
+    'The measure of trust: how well an enterprise keeps its commitments, weighed by amount and age. Use `results` instead to show how many commitments were kept. An auditor needs a permit for all joint actions and all times.',
   type: reliabilityShape,
   args: ReliabilityArgs,
   cost: 100,
@@ -148,6 +148,16 @@ export const reliability = defineField('Query', 'reliability', {
     );
     return { ...figure, ...logTime };
   },
+});
+
+/** GraphiQL searches only names, so a description alone would not lead anybody from "trust" to `reliability`. */
+export const trust = defineField('Query', 'trust', {
+  description: 'Another name for `reliability`, which is how Jointly measures trust in an enterprise.',
+  type: reliabilityShape,
+  args: ReliabilityArgs,
+  cost: 100,
+  waitsFor,
+  answer: reliability.answer,
 });
 
 export const record = defineQuery({
