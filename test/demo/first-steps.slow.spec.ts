@@ -1,7 +1,7 @@
 // What a developer does first. It changes the figures, so it has a copy of the demo of its own.
 import { readFileSync } from 'node:fs';
 import { decodeHTML } from 'entities';
-import { partition } from 'es-toolkit';
+import { partition, uniq } from 'es-toolkit';
 import { print } from 'graphql';
 import type { Page } from 'playwright-core';
 import { readJobs } from '../../apps/api/src/core/http/jobs';
@@ -25,7 +25,8 @@ const operations = readJobs().flatMap((job) =>
 );
 
 interface Tab {
-  readonly token: string;
+  /** Absent if several people take turns in the tab. */
+  readonly token?: string;
   readonly variables: Record<string, unknown>;
 }
 
@@ -33,11 +34,13 @@ let ready: Ready;
 let startPage: string;
 let link: string;
 let tabs: Record<string, Tab>;
+let senders: Record<string, string>;
 let firstFigures: unknown;
 
 /** Sends a query with the token and the variables of a job's tab. */
 async function sendIn(file: string, query: string, changes: Partial<Tab> = {}) {
-  const { token } = { ...tabs[file]!, ...changes };
+  const [, operationName = ''] = /^\w+ (\w+)/.exec(query) ?? [];
+  const token = changes.token ?? tabs[file]!.token ?? senders[operationName] ?? ready.tokens['reop']!['coordinator'];
   const variables = { ...tabs[file]!.variables, ...changes.variables };
   await caughtUp(ready);
   const response = await fetch(`${ready.url}/graphql`, {
@@ -67,7 +70,7 @@ function approve({ proposals: [{ id }] }: { proposals: [{ id: string }] }, offic
 async function watch(name: string, changes: Tab['variables'] = {}) {
   const { file, query } = findOperation(name);
   const { token, variables } = tabs[file]!;
-  const listener = new Listener(ready.url, token);
+  const listener = new Listener(ready.url, token!);
   afterTest(() => listener.close());
   await caughtUp(ready);
   const heard = listener.subscribe(query, { ...variables, ...changes });
@@ -83,7 +86,9 @@ const readFigures = () => sendIn('03-results.graphql', readmeQuery!);
 beforeAll(async () => {
   ({ ready, startPage } = await startOwnDemo({}, SpawnedServer.start));
   link = decodeHTML(/href="([^"]*)">GraphiQL/.exec(startPage)![1]!);
-  tabs = JSON.parse(new URLSearchParams(new URL(link).hash).get('tabs')!);
+  const parameters = new URLSearchParams(new URL(link).hash);
+  tabs = JSON.parse(parameters.get('tabs')!);
+  senders = JSON.parse(parameters.get('senders')!);
   // The README's steps come before all tests, since those change the figures.
   await sendIn('01-record.graphql', readmeMutation);
   await run('Approve');
@@ -138,6 +143,7 @@ it('The jobs lead from a suggestion to the figures of an order', async () => {
 });
 
 it('Every operation of every job runs with the token and variables of its tab', async () => {
+  expect(uniq(operations.map(({ name }) => name))).toHaveLength(operations.length);
   expect(Object.keys(tabs).sort()).toEqual(readJobs().map(({ file }) => file));
   await openSuggestion();
   const [subscriptions, requests] = partition(operations, ({ query }) => query.startsWith('subscription'));
@@ -153,6 +159,12 @@ it('Every operation of every job runs with the token and variables of its tab', 
       }
       await expectSameAnswerCompiled((document) => sendIn(file, document), query);
     });
+
+  await step('The jobs in which people take turns have reached their ends', async () => {
+    expect((await run('RegisterConsortium')).consortium.phase).toBe('REGISTERED');
+    expect((await run('EndFair')).campaign.phase).toBe('SETTLING');
+    expect(await run('Finished')).toMatchObject({ phase: 'CLOSED', results: { softSaved: { amount: '1500.00' } } });
+  });
 });
 
 it('The typed client records a purchase once and prints the three figures, and a loss or a wrong type stops it', async () => {
@@ -185,12 +197,12 @@ it('The typed client records a purchase once and prints the three figures, and a
 describeInBrowser('GraphiQL', () => {
   const openLaptop = async () => newPhone(await browser(), { viewport: { width: 1400, height: 900 } });
 
-  /** Runs the first operation of a tab, which is named after it. Returns what the page sent. */
-  async function runTab(page: Page, name: string) {
+  /** Runs an operation of a tab, which is named after its first one. Returns what the page sent. */
+  async function runTab(page: Page, tab: string, name = tab) {
     await page.locator('.graphiql-query-editor .view-line').first().waitFor();
-    await page.getByRole('button', { name, exact: true }).click();
+    await page.getByRole('button', { name: tab, exact: true }).click();
     const sent = page.waitForRequest((request) => request.postDataJSON()?.operationName === name);
-    if (name === 'Approve') {
+    if (tab !== 'Record') {
       await page.locator('.graphiql-execute-button[aria-haspopup]').click();
       await page.getByRole('menuitem', { name }).click();
     } else await page.locator('.graphiql-execute-button:not([aria-haspopup])').click();
@@ -201,7 +213,7 @@ describeInBrowser('GraphiQL', () => {
 
   it('sends each tab’s token and variables, forgets those of an earlier demo, and keeps no token for good', async () => {
     const page = await openLaptop();
-    await page.goto(link.replaceAll(tabs['02-approve.graphql']!.token, 'earlier'));
+    await page.goto(link.replaceAll(tabs['02-approve.graphql']!.token!, 'earlier'));
     expect(await runTab(page, 'Approve')).toMatchObject({ token: 'earlier' });
     await page.route(ready.startPage, (route) => route.fulfill({ body: startPage, contentType: 'text/html' }));
     await page.goto(ready.startPage);
@@ -209,6 +221,17 @@ describeInBrowser('GraphiQL', () => {
     expect(await runTab(page, 'Record')).toEqual(tabs['01-record.graphql']);
     expect(await runTab(page, 'Approve')).toEqual(tabs['02-approve.graphql']);
     expect(await page.evaluate('JSON.stringify(localStorage)')).not.toContain('Bearer');
+  });
+
+  it('sends each step with the token of its person, where people take turns', async () => {
+    const page = await openLaptop();
+    await page.goto(link);
+    const { variables } = tabs['19-consortium.graphql']!;
+    const token = ready.tokens['reop']!['coordinator'];
+    // The tab before it has a token of its own, which must not stay.
+    await runTab(page, 'Approve');
+    expect(await runTab(page, 'ProposeConsortium')).toEqual({ token, variables });
+    expect(await runTab(page, 'ProposeConsortium', 'FirstSigns')).toEqual({ token: senders['FirstSigns'], variables });
   });
 
   it('runs a subscription with the token of its tab', async () => {
@@ -223,7 +246,7 @@ describeInBrowser('GraphiQL', () => {
       // GraphiQL stores the headers of the open tab with a delay.
       const { token } = tabs[findOperation(name).file]!;
       const readHeaders = () => page.evaluate<string>("sessionStorage.getItem('graphiql:headers')");
-      await eventually(readHeaders, (headers) => headers.includes(token));
+      await eventually(readHeaders, (headers) => headers.includes(token!));
       const sent = page.waitForEvent('websocket').then((socket) => socket.waitForEvent('framesent'));
       await page.locator('.graphiql-execute-button[aria-haspopup]').click();
       await page.getByRole('menuitem', { name }).click();

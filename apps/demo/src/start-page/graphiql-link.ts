@@ -1,9 +1,10 @@
 // The link that opens GraphiQL with a token and variables for each file in docs/examples/jobs.
 import { hash } from 'node:crypto';
+import { mapValues } from 'es-toolkit';
 import { days, later, orThrow } from '@jointly/kernel';
 import type { Actor, Nodes, WithId } from '../actor';
 import { buildExampleVariables } from '../announcement';
-import { requireMember, type Cast } from '../founding';
+import { requireMember, type Cast, type OilCast } from '../founding';
 import { findUndecidedMember, type Played } from '../guests';
 import type { Money } from '../play/questions';
 import { truck } from '../story/started-by-members';
@@ -13,6 +14,21 @@ const recordId = 'recorded_purchase_1373d48d8f9651c4867788e8a572a15f';
 const proposalOfRecord = 'proposal_change_f7eea35f81735d89b9824117c3bf07b4';
 /** The purchase that a later tab will open from the suggestion. */
 const suggestedPurchaseId = 'purchase_53d70cc11eaa5bfd9b606e37f5495524';
+/** What the steps of the last three tabs, and Buy, will make. */
+const consortiumId = 'consortium_c82f1e8d262b5db7';
+const fairIds = {
+  campaignId: 'campaign_3dc9e3e4b8335901836e42dbd8e290fa',
+  proposalId: 'proposal_budget_16c078392be6506981d4c79818dfe20c',
+};
+const purchaseIds = {
+  purchaseId: 'purchase_6d4a0300a62354bb853dc517ac02a8ed',
+  priceProposalId: 'proposal_offer_b7dbe97b3ca25be3b48a558eeb1c6ba2',
+  deliveryId: 'delivery_d5dc7686a9cb56279be2d006fdcf592a',
+  memberBillId: 'charge_37382913e0065054a7e2f42b24af077e',
+  supplierBillId: 'invoice_10501f448ea651dc8f64b0e64367732a',
+  incomingId: 'proposal_item_963eafe4ff5d529193587d2b66d0f1c4',
+  outgoingId: 'proposal_item_18ca47702245539c9abd97e4d6759ddb',
+};
 
 const tab = ({ token }: Actor, variables: object = {}) => ({ token, variables });
 
@@ -26,10 +42,15 @@ export async function buildGraphiqlLink(played: Played): Promise<string> {
     ...buildMemberTabs(played),
     ...buildSplitTabs(played),
     ...buildSuggestionTabs(played),
+    ...buildSharedTabs(played),
     ...(await buildRoundTab(shoemakers)),
     ...(await buildPaymentTabs(shoemakers, played.now)),
   };
-  const fragment = new URLSearchParams({ token: played.cast.by.coordinator.token, tabs: JSON.stringify(tabs) });
+  const fragment = new URLSearchParams({
+    token: played.cast.by.coordinator.token,
+    tabs: JSON.stringify(tabs),
+    senders: JSON.stringify(mapValues(chooseSenders(played.cast), ({ token }) => token)),
+  });
   return `${played.url}/graphiql#${fragment.toString()}`;
 }
 
@@ -90,6 +111,43 @@ function buildSuggestionTabs({ cast, suggestionId, now }: Played) {
     '16-suggest.graphql': tab(by, { key: 'suggest-1', enterpriseId, answerKey: 'me-too-1', suggestionId }),
     '17-open.graphql': tab(cast.by.coordinator, { key: 'open-1', suggestionId, ...offer }),
     '18-order.graphql': tab(by, { input }),
+  };
+}
+
+/** These tabs have no token, since several people take turns in them. */
+function buildSharedTabs({ cast, now }: Played) {
+  const [first, second] = chooseTwoMembers(cast);
+  const members = { firstId: first.enterpriseId, secondId: second.enterpriseId };
+  const founding = { consortiumId, registrationDueAt: later(now, days(90)), extract: cite('extract') };
+  const dates = { closesAt: later(now, days(7)), heldAt: later(now, days(14)) };
+  const stand = { supplierId: cast.suppliers.metema, offer: cite('stand-offer'), invoice: cite('stand-invoice') };
+  const parties = { enterpriseId: first.enterpriseId, supplierId: cast.suppliers.union };
+  const payment = { invoice: cite('sesame-invoice'), paidAt: now };
+  return {
+    '19-consortium.graphql': { variables: { key: 'consortium-1', ...members, ...founding } },
+    '20-fair.graphql': { variables: { key: 'fair-1', ...members, ...fairIds, ...dates, ...stand } },
+    '21-finish.graphql': { variables: { key: 'finish-1', ...parties, ...purchaseIds, ...payment } },
+  };
+}
+
+const chooseTwoMembers = (cast: OilCast) => [requireMember(cast, 0), findUndecidedMember(cast)] as const;
+
+/** Who sends the steps of those tabs. The coordinator sends all that are not listed. */
+function chooseSenders(cast: OilCast): Record<string, Actor> {
+  const { approver, inspector, treasurer } = cast.by;
+  const [first, second] = chooseTwoMembers(cast);
+  return {
+    FirstSigns: first.by,
+    SecondSigns: second.by,
+    ApproveFair: approver,
+    FirstJoins: first.by,
+    SecondJoins: second.by,
+    ApprovePrice: approver,
+    ReachMinimum: first.by,
+    Inspect: inspector,
+    Invoice: treasurer,
+    OpenBills: treasurer,
+    Pay: treasurer,
   };
 }
 

@@ -37,7 +37,7 @@ export const oilProducers: AssociationPlan<OilPresser, SupplierKey> = {
   },
   members: oilPressers,
   memberKind: 'FIRM',
-  scopes: ['COMMIT'],
+  scopes: ['COMMIT', 'PLEDGE', 'VOTE'],
   // Each person's login and each enterprise's registration number begin with these. Logins have no prefix here.
   logins: '',
   registration: 'AA/OIL',

@@ -30,11 +30,12 @@ const tokenHint = `# Give your token under Headers,
  * A script for the page. It reads the address after `#`, which browsers don't send to the server:
  * - `token` goes with each request that has no token of its own.
  * - `tabs` comes from the demo. It is JSON with a token and variables for each job's file.
+ * - `senders` comes from the demo too. It is JSON with a token for each operation of the jobs in which people take turns.
  */
 const startScript = `
 function startEditor(root, options) {
   const link = new URLSearchParams(location.hash.slice(1));
-  if (link.get('token')) sendByDefault(link.get('token'));
+  if (link.get('token')) sendByDefault(link.get('token'), JSON.parse(link.get('senders') ?? '{}'));
   else options.defaultTabs[0].query = ${JSON.stringify(tokenHint)} + options.defaultTabs[0].query;
   if (link.has('tabs')) fillTabs(options, JSON.parse(link.get('tabs')));
   prepareFirstVisit(options);
@@ -59,11 +60,13 @@ function subscribeByWebSocket(options, token) {
   };
 }
 
-function sendByDefault(token) {
+function sendByDefault(token, senders) {
   const plainFetch = window.fetch;
   window.fetch = (input, init = {}) => {
     const headers = new Headers(init.headers);
-    if (!headers.has('authorization')) headers.set('authorization', 'Bearer ' + token);
+    if (headers.has('authorization')) return plainFetch(input, init);
+    const { operationName } = JSON.parse(init.body ?? '{}');
+    headers.set('authorization', 'Bearer ' + (senders[operationName] ?? token));
     return plainFetch(input, { ...init, headers });
   };
 }
@@ -71,7 +74,7 @@ function sendByDefault(token) {
 function fillTabs(options, presets) {
   for (const tab of options.defaultTabs) {
     const { token, variables } = presets[tab.file];
-    tab.headers = JSON.stringify({ Authorization: 'Bearer ' + token }, null, 2);
+    if (token) tab.headers = JSON.stringify({ Authorization: 'Bearer ' + token }, null, 2);
     tab.variables = JSON.stringify(variables, null, 2);
   }
   // Each run of the demo has new tokens, so its tabs must not outlive its link.

@@ -87,6 +87,10 @@ describe('Founding a consortium', () => {
     expect(story.owes(first)).toBe(100_00);
   });
 
+  it('names the rules that are needed if none is given', () => {
+    expect(() => proposed([])).toThrow(/need these rules: FEWEST_MEMBERS, SHARE_PRICE, .*, EXIT_PAID_DAYS/);
+  });
+
   it('refuses signatures while the statutes lack a rule for votes', () => {
     const story = proposed(rulesWith().filter(({ rule }) => rule !== 'QUORUM' && rule !== 'PROXIES'));
     expect(story.signs(first).refusal).toMatchObject({

@@ -44,11 +44,14 @@ import {
   incompleteRefusal,
   isDisadvantage,
   lawRefusal,
+  requiredRules,
   requireStatutesRule,
   ruleValue,
   sharePrice,
 } from '../state/statutes';
 import { memberConsortiumCommand, isNotFounded, consortiumCommand, type ConsortiumRule } from './consortium-command';
+
+const neededRules = `Before anybody can sign, the statutes or their law need these rules: ${requiredRules.join(', ')}`;
 
 const proposal = objectSchema({
   ...consortiumFields,
@@ -56,7 +59,10 @@ const proposal = objectSchema({
     idSchema,
     'The law that the statutes follow, as listed in `rulePacks`. Absent if no law applies.',
   ),
-  rules: described(statutesRulesSchema, 'The founders’ own rules. Where there is none, the law’s rule applies.'),
+  rules: described(
+    { ...statutesRulesSchema, must: `have 1 to ${statutesRulesSchema.maxItems} entries. ${neededRules}` },
+    `The founders’ own rules. Where there is none, the law’s rule applies. ${neededRules}.`,
+  ),
 });
 type Proposal = Static<typeof proposal>;
 type Lookups = AssociationLookups & ClusterLookups & PackLookups;
@@ -79,7 +85,7 @@ const endsInTheFuture: Rule = ({ data, now }) =>
 export const ProposeConsortium = defineCommand<Proposal, ConsortiumState, Lookups, ConsortiumEvent>({
   type: 'ProposeConsortium',
   description:
-    'A coordinator or the commission proposes to found a consortium, such as an association, a joint company or a guarantee company. One person is enough: it binds no member that does not agree.',
+    'A coordinator or the commission proposes to found a consortium, such as an association, a joint company or a guarantee company. This is the first step: members then send `signStatutes`, and a coordinator sends `foundConsortium`. One person is enough: it binds no member that does not agree.',
   stream: ({ association, id }) => consortiumStream(association, newConsortiumId(id)),
   lookups: ({ association, data }) => ({
     ...withCluster({ association, data }),
@@ -213,7 +219,7 @@ const hasEnoughCapital: ConsortiumRule = (consortium) => {
 export const FoundConsortium = consortiumCommand({
   type: 'FoundConsortium',
   description:
-    'A coordinator founds the consortium once enough members have signed. Each founder then owes its shares. One person is enough: it carries out what members agreed to.',
+    'A coordinator founds a consortium that was proposed with `proposeConsortium`, once enough members have signed with `signStatutes`. `draftStatutes` adds rules that are missing. Each founder then owes its shares. One person is enough: it carries out what members agreed to.',
   fields: {
     isPaidDirectly: optionalFlag(
       'Set if founders pay the consortium, in its own book. Otherwise the association collects the capital and passes it on.',

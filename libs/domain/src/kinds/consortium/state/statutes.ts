@@ -46,7 +46,7 @@ export const sharePrice = (consortium: Consortium): Money =>
  * The rules that all statutes must have. Without them no vote could be held, and nobody could join or leave. Such
  * statutes could never be corrected.
  */
-const requiredRules: readonly RuleName[] = [
+export const requiredRules: readonly RuleName[] = [
   'FEWEST_MEMBERS',
   'SHARE_PRICE',
   'VOTES_BY_SHARES',
