@@ -223,7 +223,7 @@ function allocated(purchaseId: string, enterpriseId: EnterpriseId, members: numb
 function* paid(purchaseId: string, enterpriseId: EnterpriseId, at: Instant): Generator<AccountEvent> {
   const minor = each * 4000;
   const party = { kind: 'MEMBER' as const, id: enterpriseId };
-  const action = { kind: 'bulkPurchase', id: purchaseId };
+  const action = { kind: 'bulkPurchase', id: purchaseId } as const;
   const [charge, payment] = ['charge', 'payment'].map((what) => `${what}_${purchaseId}_${enterpriseId}`) as [
     string,
     string,

@@ -29,7 +29,7 @@ export function* withSupplierPaid(history: Iterable<HistoryEntry>): Generator<Hi
 function* paid({ purchaseId, supplierId, invoiceId, total }: Invoice, at: Instant): Generator<AccountEvent> {
   const { minor } = total;
   const party = { kind: 'SUPPLIER' as const, id: supplierId };
-  const action = { kind: 'bulkPurchase', id: purchaseId };
+  const action = { kind: 'bulkPurchase', id: purchaseId } as const;
   const lines = (against: string, amount: number) => [
     { account: `party:${supplierId}`, minor: amount },
     { account: against, minor: -amount },

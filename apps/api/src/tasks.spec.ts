@@ -111,7 +111,7 @@ describe('The tasks of a delegate', () => {
 it('The association still has to answer a dispute after the member has made two statements', async () => {
   const story = new Story();
   const disputes = new Disputes(story);
-  const action = { kind: 'sharedAsset', id: 'asset_1' };
+  const action = { kind: 'sharedAsset', id: 'asset_1' } as const;
   const id = idIn(disputes.opens({ enterpriseId: own, lineId: 'booking_1', action }), 'disputeId');
   const openedAt = story.world.now;
   const waiting = async (...people: PersonId[]) => {

@@ -1,7 +1,7 @@
 import type { AccountEvent } from '@jointly/domain';
 import { listOpenItemChanges, type WithOpenItems } from './open-items';
 
-const action = { kind: 'campaign', id: 'campaign_1' };
+const action = { kind: 'campaign', id: 'campaign_1' } as const;
 
 const post = (itemId: string, kind: string, open: Record<string, number>) => {
   const standing = Object.entries(open).map(([id, minor]) => ({ itemId: id, action, open: minor }));

@@ -139,7 +139,7 @@ const steps = {
     }
   },
   advances: ({ purchases, press }, which, size) => {
-    const advanceFor = { kind: 'bulkPurchase', id: purchases[which % 2]!.id };
+    const advanceFor = { kind: 'bulkPurchase', id: purchases[which % 2]!.id } as const;
     press.enter(which % 3 === 0 ? supplierId : memberId((which % 3) + 1), amountOf(size), { advanceFor });
   },
   takesBack: (season, which, size) => {

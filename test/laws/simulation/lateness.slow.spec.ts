@@ -90,7 +90,7 @@ const party = { kind: 'MEMBER', id: memberId(1) } as const;
 
 /** Posts a bill or a credit to the first member's account. */
 function post(play: Play, itemId: string, birr: number, more: object = {}): void {
-  const item = { itemId, action: { kind: 'sharedAsset', id: 'asset_1' }, amount: etb(birr), ...more };
+  const item = { itemId, action: { kind: 'sharedAsset', id: 'asset_1' } as const, amount: etb(birr), ...more };
   expect(play.world.ask(PostObligation, { party, ...item }, systemActor).refusal).toBeUndefined();
 }
 
@@ -115,7 +115,7 @@ const reverse = (daysToPay?: number) => (play: Play) => {
 };
 
 function payOtherBillThatIsVoided(play: Play): void {
-  const action = { kind: 'sharedAsset', id: 'asset_other' };
+  const action = { kind: 'sharedAsset', id: 'asset_other' } as const;
   post(play, 'other', 100, { action, dueAt: play.inDays(1) });
   pay(100)(play);
   post(play, 'voided', -100, { action, undoes: 'other' });
@@ -128,7 +128,7 @@ function lowerOtherBillBriefly(play: Play): void {
   post(play, 'restored', 50, { undoes: 'lowered' });
 }
 
-const nextAction = { kind: 'sharedAsset', id: 'asset_next' };
+const nextAction = { kind: 'sharedAsset', id: 'asset_next' } as const;
 const raiseNext = (play: Play) =>
   post(play, 'raised', 50, { action: nextAction, corrects: true, dueAt: play.inDays(30) });
 

@@ -1,7 +1,7 @@
 import { clone, mapValues, uniq } from 'es-toolkit';
 import { allProposals, lookUp, type Proposal } from '@jointly/domain';
 import { decidingCommand, delegateOf, paper, type Answer } from '@jointly/domain/testing';
-import { days, later } from '@jointly/kernel';
+import { days, later, type ActionKind } from '@jointly/kernel';
 import type { AnyCommandDefinition, CommandDefinition, DomainEvent, EnterpriseId } from '@jointly/kernel';
 import type { Instant, PersonId, RecordedEvent, Refusal, StreamState } from '@jointly/kernel';
 import { Dice, NothingToDo } from './dice';
@@ -45,7 +45,7 @@ export class Play {
   /** The titles of the steps, each followed by its deeds. */
   readonly story: (string | Deed)[] = [];
   /** How many stages of its course each joint action has passed, by its id. */
-  readonly progress = new Map<string, { readonly kind: string; readonly stages: number }>();
+  readonly progress = new Map<string, { readonly kind: ActionKind; readonly stages: number }>();
   /** The proposals on which nobody has decided yet. */
   readonly waiting: Proposal[] = [];
   /** Why each type of command was refused since it was last accepted. */

@@ -129,7 +129,7 @@ describe('Members’ commitments in the reliability figures', () => {
     const story = receiveFlour(new RoundStory().agreed([flour]), 50).billed();
     const disputes = new Disputes(story);
     const [lineId = ''] = Object.keys(story.openOn(first));
-    const action = { kind: 'orderRound', id: story.named.roundId };
+    const action = { kind: 'orderRound', id: story.named.roundId } as const;
     const dispute = disputes.opens({ enterpriseId: first, lineId, action });
     disputes.decides(dispute, { amount: etb(100) });
     story.pay(first, 100_00);

@@ -12,6 +12,7 @@ import {
 import {
   parseStreamId,
   platform,
+  type ActionKind,
   type AssociationId,
   type Currency,
   type Instant,
@@ -145,7 +146,9 @@ export class Reading {
   /** A price alone changes no figure when it is entered, but an auditor needs it to check the saving. */
   private notePriceAlone({ sequence, event: { type, stream, data } }: Required<ParsedEntry>): void {
     if (!/BaselineDeclared$|PriceAloneCorrected$/.test(type)) return;
-    const { category: kind, id } = parseStreamId(stream);
+    const { category, id } = parseStreamId(stream);
+    // The stream can also be a price list's, which no reader of mentions takes for a joint action.
+    const kind = category as ActionKind;
     this.facts.mentions.add(sequence, { action: { kind, id }, memberId: data['enterpriseId'] as string | undefined });
   }
 

@@ -19,7 +19,7 @@ import { totalCredit } from './state/balances';
 
 const member = memberId(1);
 const party = { kind: 'MEMBER' as const, id: member };
-const action = { kind: 'fair', id: 'fair_1' };
+const action = { kind: 'campaign', id: 'campaign_1' } as const;
 
 /** The first member owes 9,000.00, the second and third twice and three times as much. */
 const charged = () => new PurchaseStory().charge();
@@ -66,7 +66,7 @@ describe('a member’s debt', () => {
     const story = charged();
     story.pay(member, 9_000_00);
     posts(story, 'later', 500_00);
-    const correction = { party, itemId: 'note', action: { kind: 'bulkPurchase', id: story.id } };
+    const correction = { party, itemId: 'note', action: { kind: 'bulkPurchase', id: story.id } as const };
     story.does(PostObligation, { ...correction, amount: story.money(-800_00), corrects: true }, systemActor);
     expect([owed(story), totalCredit(story.account(member))]).toEqual([-300_00, 300_00]);
     story.does(PostObligation, { ...correction, itemId: 'back', undoes: 'note' }, systemActor);
@@ -269,7 +269,7 @@ describe('a bad debt', () => {
     story.wait(40).writeOff(member, chargeOf(story));
     story.pay(member, 4_000_00, { obligationId: chargeOf(story) });
     expect([owed(story), story.balance('loss')]).toEqual([0, 5_000_00]);
-    const correction = { party, itemId: 'note', action: { kind: 'bulkPurchase', id: story.id } };
+    const correction = { party, itemId: 'note', action: { kind: 'bulkPurchase', id: story.id } as const };
     story.does(PostObligation, { ...correction, amount: story.money(-5_000_00), corrects: true }, systemActor);
     expect([owed(story), story.balance('loss')]).toEqual([0, 0]);
   });

@@ -1,6 +1,15 @@
 // Random histories of one account.
 import * as fc from 'fast-check';
-import { days, later, money, systemActor, type RecordedEvent, type Instant, type NewFact } from '@jointly/kernel';
+import {
+  days,
+  later,
+  money,
+  systemActor,
+  type ActionRef,
+  type RecordedEvent,
+  type Instant,
+  type NewFact,
+} from '@jointly/kernel';
 import { campaignStream } from '../framework/streams';
 import { campaignOpened, idIn, memberId, testAssociation, Story, treasurer } from '../testing';
 import type { Answer, PlainAccount, World } from '../testing';
@@ -8,7 +17,7 @@ import { checkEvent, EnterPayment, FreeAdvances, PostObligation, emptyCheck, typ
 import { SlowLedger } from './slow-ledger.fixture';
 import { currentDueDate } from './state/account';
 
-const actions = ['seed', 'press'].map((id) => ({ kind: 'campaign', id }));
+const actions = ['seed', 'press'].map((id): ActionRef => ({ kind: 'campaign', id }));
 
 /** An account that gets any commands in any order, and a reference ledger that gets the accepted ones. */
 export class Histories {
@@ -46,7 +55,7 @@ export class Histories {
     const size = Math.min(minor, undoes.undoable);
     const amount = money(-Math.sign(undoes.amount) * size, 'ETB');
     const correction = { itemId: `item_${++this.ids}`, undoes: undoes.id, amount };
-    const action = { kind: 'campaign', id: undoes.action! };
+    const action = { kind: 'campaign', id: undoes.action! } as const;
     const { events } = this.story.does(PostObligation, { party: this.party, action, ...correction }, systemActor);
     if (events.length > 0) this.tellOpposite(correction.itemId, undoes.id, size);
   }
@@ -56,7 +65,7 @@ export class Histories {
     const undoes = this.pick(which, (item) => item.kind === 'OBLIGATION' && item.undoes !== undefined);
     if (!undoes) return;
     const itemId = `item_${++this.ids}`;
-    const action = { kind: 'campaign', id: undoes.action! };
+    const action = { kind: 'campaign', id: undoes.action! } as const;
     const correction = { party: this.party, itemId, undoes: undoes.id, action };
     const { undoable: left } = undoes;
     const { events } = this.story.does(PostObligation, correction, systemActor);

@@ -1,6 +1,6 @@
 // The chart of accounts: the names of the accounts in a book, and the class of each.
 import { Type, type Static } from '@sinclair/typebox';
-import { enumSchema } from '@jointly/kernel';
+import { enumSchema, type ActionRef } from '@jointly/kernel';
 
 export const incomeCategorySchema = enumSchema('IncomeCategory', 'What income of the book itself is from.', {
   DUES: 'Membership dues.',
@@ -124,11 +124,10 @@ export const duesKind = 'dues';
 export const openingKind = 'openingList';
 
 /** Whether an item, or a fact about one, comes from a joint action. Dues and opening items do not. */
-export const isJointAction = ({ kind }: { readonly kind: string }): boolean =>
-  kind !== duesKind && kind !== openingKind;
+export const isJointAction = ({ kind }: Pick<ActionRef, 'kind'>): boolean => kind !== duesKind && kind !== openingKind;
 
 /** Whether an item comes from a joint action that was recorded afterwards. The member has not promised to pay it. */
-export const isOfRecord = ({ action }: { readonly action?: { readonly kind: string } }): boolean =>
+export const isOfRecord = ({ action }: { readonly action?: Pick<ActionRef, 'kind'> }): boolean =>
   action?.kind === 'recordedAction';
 
 /** This value of `action.part` keeps what a member paid to a record's supplier apart from its share. */

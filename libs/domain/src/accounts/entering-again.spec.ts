@@ -14,7 +14,7 @@ function partlyPaid() {
     voids(story, invoiceId);
     invoiceId = story.invoice(goods(), 'A');
   };
-  const action = { kind: 'orderRound', id: 'round_earlier' };
+  const action = { kind: 'orderRound', id: 'round_earlier' } as const;
   const cancellation = {
     itemId: 'cancellation',
     undoes: 'earlier',
@@ -56,7 +56,7 @@ describe.each([
   function begin() {
     const story = new PurchaseStory().saves(1000_00);
     const post = (itemId: string, fields: object, roundId = 'round_first') => {
-      const paper = { itemId, action: { kind: 'orderRound', id: roundId }, dueAt: story.world.now, ...fields };
+      const paper = { itemId, action: { kind: 'orderRound', id: roundId } as const, dueAt: story.world.now, ...fields };
       story.does(PostObligation, { party: { kind: 'SUPPLIER', id: supplierId }, ...paper }, systemActor);
     };
     const paper = { document: 'A', amount: etb(sign * 100) };

@@ -5,7 +5,7 @@ import { PostObligation } from '.';
 
 const member = memberId(1);
 const party = { kind: 'MEMBER' as const, id: member };
-const onBooking = { kind: 'fair', id: 'fair_1', part: 'booking_1' };
+const onBooking = { kind: 'sharedAsset', id: 'asset_1', part: 'booking_1' } as const;
 
 /** The first member owes 9,000.00 in thirty days. */
 const charged = () => new PurchaseStory().charge();
@@ -21,7 +21,12 @@ function standing(story: PurchaseStory, obligation = chargeOf(story)) {
 }
 
 function corrects(story: PurchaseStory, minor: number, itemId = 'note'): void {
-  const correction = { party, itemId, action: { kind: 'bulkPurchase', id: story.id }, amount: story.money(-minor) };
+  const correction = {
+    party,
+    itemId,
+    action: { kind: 'bulkPurchase', id: story.id } as const,
+    amount: story.money(-minor),
+  };
   story.does(PostObligation, { ...correction, corrects: true }, systemActor);
 }
 
@@ -34,7 +39,7 @@ describe('the reliability facts of a member’s account, where outcome 1 means k
       graceDays: 30,
       value: { minor: 9_000_00 },
       unpaid: 9_000_00,
-      action: { kind: 'bulkPurchase' },
+      action: { kind: 'bulkPurchase' } as const,
     });
   });
 

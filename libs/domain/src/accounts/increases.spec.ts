@@ -109,7 +109,7 @@ describe('A write-off of a raised bill', () => {
     const debt = new RaisedBill(2, [800]);
     debt.story.confirm(debt.enterWriteOff(first));
     debt.billAgain(900);
-    const proceeds = { itemId: 'proceeds', action: { kind: 'campaign', id: 'campaign_1' }, amount: etb(-500) };
+    const proceeds = { itemId: 'proceeds', action: { kind: 'campaign', id: 'campaign_1' } as const, amount: etb(-500) };
     debt.story.world.ask(PostObligation, { party: memberParty(member), ...proceeds }, systemActor);
     expect(debt.story.owes(member)).toBe(-400_00);
     for (const birr of [800, 900]) debt.billAgain(birr);

@@ -8,7 +8,7 @@ import { member, passDays } from './trust.fixture';
 
 export class LateDebt {
   readonly story = new PurchaseStory().order().deliver('600');
-  readonly action = { kind: 'bulkPurchase', id: this.story.id };
+  readonly action = { kind: 'bulkPurchase', id: this.story.id } as const;
   readonly disputes = new Disputes(this.story);
   dispute: Answer | undefined;
   invoiceId: string | undefined;

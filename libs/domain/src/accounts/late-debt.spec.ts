@@ -78,7 +78,7 @@ it.each([
   if (when === 'before') billFreight();
   let invoiceId = story.invoice(goods(48_000_00), 'G');
   if (when === 'after') billFreight();
-  const action = { kind: 'bulkPurchase', id: story.id };
+  const action = { kind: 'bulkPurchase', id: story.id } as const;
   const credit = { itemId: 'moved', action, amount: etb(-10), corrects: true, revises: true } as const;
   story.does(PostObligation, { party: { kind: 'MEMBER', id: member }, ...credit }, systemActor);
   passDays(story, days);

@@ -3,7 +3,7 @@ import { delegateOf, Disputes, idIn, morning, receipt, Story } from '../testing'
 import { makeMemberReference, makePaymentReference, PostObligation } from '.';
 import { lenderFiguresIn, member, passDays, trustIn } from './trust.fixture';
 
-const action = { kind: 'orderRound', id: 'round_1' };
+const action = { kind: 'orderRound', id: 'round_1' } as const;
 const reference = `Transfer ${makeMemberReference(member)}`;
 const onFirstDay = { reference, paidAt: morning, evidence: receipt };
 

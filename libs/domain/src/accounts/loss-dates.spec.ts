@@ -21,7 +21,7 @@ const listLosses = (story: Story) =>
 function begin(kind: 'MEMBER' | 'SUPPLIER' = 'MEMBER', writtenOff = 500) {
   const story = new Story();
   const party = { kind, id: kind === 'MEMBER' ? member : supplierId };
-  const bill = { itemId: 'bill', action: { kind: 'orderRound', id: 'round_1' }, dueAt: day(2) };
+  const bill = { itemId: 'bill', action: { kind: 'orderRound', id: 'round_1' } as const, dueAt: day(2) };
   story.does(PostObligation, { party, ...bill, amount: money(500, story.currency) }, systemActor);
   story.world.now = day(50);
   function confirm(entered: Parameters<Story['confirm']>[0]): string {

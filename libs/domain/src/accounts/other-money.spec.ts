@@ -1,4 +1,4 @@
-import { days, later, systemActor } from '@jointly/kernel';
+import { days, later, systemActor, type ActionRefKind } from '@jointly/kernel';
 import { campaignStream } from '../framework/streams';
 import {
   campaignOpened,
@@ -14,7 +14,7 @@ import { EnterPayment, EnterTransfer, FreeAdvances, PostObligation, ReverseItem 
 
 const member = memberId(1);
 const party = { kind: 'MEMBER' as const, id: member };
-const action = { kind: 'campaign', id: 'campaign_1' };
+const action = { kind: 'campaign', id: 'campaign_1' } as const;
 
 /** The first member owes 9,000.00. */
 const charged = () => new PurchaseStory().charge();
@@ -48,7 +48,7 @@ describe('a deposit', () => {
 
   it('needs an existing joint action', () => {
     const { story } = deposited();
-    const pays = (kind: string, id: string) => story.enter(member, 100, { advanceFor: { kind, id } }).refusal;
+    const pays = (kind: ActionRefKind, id: string) => story.enter(member, 100, { advanceFor: { kind, id } }).refusal;
     expect(pays('campaign', 'campaign_2')).toMatchObject({ code: 'NOT_FOUND', field: 'advanceFor' });
     expect(pays('bulkPurchase', action.id)).toMatchObject({ code: 'NOT_FOUND', field: 'advanceFor' });
     expect(pays('enterprise', member)).toMatchObject({ code: 'INVALID_INPUT', field: 'advanceFor.kind' });

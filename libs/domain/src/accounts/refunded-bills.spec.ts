@@ -11,7 +11,7 @@ import { memberParty } from './settlement/postings';
 import { lenderFiguresIn, member, passDays, trustIn } from './trust.fixture';
 
 function changeBill(story: PurchaseStory, birr: number): void {
-  const action = { kind: 'sharedAsset', id: 'asset_1' };
+  const action = { kind: 'sharedAsset', id: 'asset_1' } as const;
   const item = { itemId: `change${story.world.log.length}`, action, amount: etb(birr) };
   const term = birr > 0 && { dueAt: daysAfter(story.world.now, 30) };
   story.does(PostObligation, { party: memberParty(member), corrects: true, ...item, ...term }, systemActor);

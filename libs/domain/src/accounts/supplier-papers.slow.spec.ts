@@ -93,7 +93,7 @@ it.each([
 
 it('A credit note that is entered again pays no more of what the supplier owes as a buyer', () => {
   const papers = begin().pay('goods').enter('note');
-  const action = { kind: 'sharedAsset', id: 'asset_sold' };
+  const action = { kind: 'sharedAsset', id: 'asset_sold' } as const;
   const bill = { itemId: 'sold', action, amount: etb(5_000), dueAt: papers.story.world.now };
   papers.story.does(PostObligation, { party: { kind: 'SUPPLIER', id: supplierId }, ...bill }, systemActor);
   expect(papers.again('note').story.openOn(supplierId)).toEqual({ sold: 3_150_00 });

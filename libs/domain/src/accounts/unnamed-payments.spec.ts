@@ -3,7 +3,7 @@ import { Disputes, idIn, morning, receipt, Story } from '../testing';
 import { duesKind, PostObligation } from '.';
 import { member, passDays, trustIn } from './trust.fixture';
 
-const action = { kind: 'orderRound', id: 'round_1' };
+const action = { kind: 'orderRound', id: 'round_1' } as const;
 const dues = { action: { kind: duesKind, id: 'dues_1' } };
 
 function owes(story: Story, itemId: string, minor: number, dueDay: number, more: object = {}): void {

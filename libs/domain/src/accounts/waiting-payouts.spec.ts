@@ -7,7 +7,8 @@ import { member } from './trust.fixture';
 const party = { kind: 'MEMBER', id: member } as const;
 
 function post(story: Story, itemId: string, minor: number, more = {}): void {
-  const fields = { itemId, action: { kind: 'orderRound', id: `round_${itemId}` }, dueAt: daysAfter(morning, 9) };
+  const action = { kind: 'orderRound', id: `round_${itemId}` } as const;
+  const fields = { itemId, action, dueAt: daysAfter(morning, 9) };
   story.does(PostObligation, { party, ...fields, amount: money(minor, story.currency), ...more }, systemActor);
 }
 

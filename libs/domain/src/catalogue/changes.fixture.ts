@@ -183,7 +183,7 @@ export const stories: Readonly<Record<string, () => Pick<Story, 'world'>>> = {
   ...storiesOfRecords,
   'a dispute'() {
     const story = new AssetStory();
-    const action = { kind: 'sharedAsset', id: story.id, part: story.uses(1, tomorrow(8), tomorrow(12)) };
+    const action = { kind: 'sharedAsset', id: story.id, part: story.uses(1, tomorrow(8), tomorrow(12)) } as const;
     const disputes = new Disputes(story);
     const opened = disputes.opens({ enterpriseId, lineId: Object.keys(story.openOn(enterpriseId))[0]!, action });
     disputes.decides(opened, { amount: etb(150) });

@@ -30,7 +30,7 @@ const attempts: Record<string, (world: World, deadline: Instant) => Answer> = {
   },
   DISPUTE_TOO_LATE(world, deadline) {
     const story = new PurchaseStory({}, world).charge();
-    const action = { kind: 'bulkPurchase', id: story.purchase.purchaseId };
+    const action = { kind: 'bulkPurchase', id: story.purchase.purchaseId } as const;
     const line = { enterpriseId: member, lineId: firstOpenItem(story, member), action };
     world.now = daysAfter(deadline, 1);
     return new Disputes(story).opens({ ...line, dueAt: daysBefore(deadline, 90) });

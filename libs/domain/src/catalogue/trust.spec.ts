@@ -173,7 +173,11 @@ describe('A credit that is set off against a bill', () => {
       const story = new PurchaseStory();
       bills(story, member, 900_00, 0);
       story.wait(dayCount).world.tick(accountStream(testAssociation, member));
-      const credit = { itemId: 'refund', action: { kind: 'orderRound', id: 'round_2' }, amount: story.money(-900_00) };
+      const credit = {
+        itemId: 'refund',
+        action: { kind: 'orderRound', id: 'round_2' } as const,
+        amount: story.money(-900_00),
+      };
       story.does(PostObligation, { party: { kind: 'MEMBER', id: member }, ...credit }, systemActor);
       expect(figureOf(story)).toMatchObject({ commitments, overdue: 0, n: commitments.n });
       expect(figureOf(story)).toEqual(byPaymentsAlone(story));

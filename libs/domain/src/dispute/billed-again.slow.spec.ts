@@ -17,7 +17,7 @@ it('After a disputed round is billed again, a member owes the decided amount plu
       .billed();
     const disputes = new Disputes(story);
     const [lineId] = Object.keys(story.openOn(ama));
-    const action = { kind: 'orderRound', id: story.round.roundId };
+    const action = { kind: 'orderRound', id: story.round.roundId } as const;
     disputes.decides(disputes.opens({ enterpriseId: ama, lineId: lineId!, action }), { amount: etb(60) });
     for (const taken of corrections) {
       story
@@ -42,7 +42,7 @@ it('A member whose bill mediators lowered still gets the deposit back for return
   story.closedWith({ MILK: 10 }).ordered().received().billed();
   const disputes = new Disputes(story);
   const lineId = Object.keys(story.openOn(ama))[0]!;
-  const action = { kind: 'orderRound', id: story.round.roundId };
+  const action = { kind: 'orderRound', id: story.round.roundId } as const;
   disputes.decides(disputes.opens({ enterpriseId: ama, lineId, action }), { amount: etb(70) });
   const returns = (quantity: string) => {
     story.does(RecordRoundEmpties, { enterpriseId: ama, lines: [{ article: 'MILK', quantity }] });
@@ -57,7 +57,7 @@ it('A member whose bill mediators lowered gets its container deposit back even i
   story.closedWith({ MILK: 10 }).ordered().received().billed();
   const disputes = new Disputes(story);
   const [lineId = ''] = Object.keys(story.openOn(ama));
-  const action = { kind: 'orderRound', id: story.round.roundId };
+  const action = { kind: 'orderRound', id: story.round.roundId } as const;
   disputes.decides(disputes.opens({ enterpriseId: ama, lineId, action }), { amount: etb(70) });
   story.does(RecordRoundEmpties, { enterpriseId: ama, lines: [{ article: 'MILK', quantity: '10' }] });
   takeExtra(story, ama, honey);
@@ -73,7 +73,7 @@ it('A member owes the mediators’ amount again after a meter reading is lowered
   const part = story.uses(1, tomorrow(8), tomorrow(12), ['100', '104']);
   const disputes = new Disputes(story);
   const lineId = Object.keys(story.openOn(ama))[0]!;
-  const action = { kind: 'sharedAsset', id: story.id, part };
+  const action = { kind: 'sharedAsset', id: story.id, part } as const;
   disputes.decides(disputes.opens({ enterpriseId: ama, lineId, action }), { amount: etb(14_000) });
   const owed = ['103', '104', '101', '104'].map((reading) => {
     const readingId = story.booking(part)!.usage!.inReadingId!;
@@ -98,7 +98,7 @@ it('Mediators’ decision on a bill still applies after a later, undisputed incr
       .owes(ama) / 100;
   const [lineId = ''] = Object.keys(story.openOn(ama));
   const disputes = new Disputes(story);
-  const action = { kind: 'orderRound', id: story.round.roundId };
+  const action = { kind: 'orderRound', id: story.round.roundId } as const;
   const dispute = disputes.opens({ enterpriseId: ama, lineId, action });
   takes(14);
   disputes.decides(dispute, { amount: etb(60) });

@@ -31,7 +31,7 @@ function billed() {
   const story = new AssetStory({ members: 4 });
   const bookingId = story.uses(1, tomorrow(8), tomorrow(12));
   const [lineId] = Object.keys(story.openOn(first));
-  const action = { kind: 'sharedAsset', id: story.id, part: bookingId };
+  const action = { kind: 'sharedAsset', id: story.id, part: bookingId } as const;
   const disputes = new Disputes(story);
   return { story, disputes, line: { enterpriseId: first, lineId: lineId!, action }, bookingId };
 }
@@ -106,7 +106,7 @@ describe('A dispute about a bill', () => {
     const disputes = new Disputes(story);
     const owed = story.members.map((id) => story.owes(id));
     const [lineId] = Object.keys(story.openOn(first));
-    const line = { enterpriseId: first, lineId: lineId!, action: { kind: 'bulkPurchase', id: story.id } };
+    const line = { enterpriseId: first, lineId: lineId!, action: { kind: 'bulkPurchase', id: story.id } as const };
     const shared = story.balance(/^action:/);
     disputes.decides(disputes.opens(line), { amount: money(1, 'ETB') });
     expect(story.members.map((id) => story.owes(id))).toEqual([1, ...owed.slice(1)]);
@@ -146,7 +146,7 @@ describe('A dispute about a bill', () => {
   it('can’t reduce the price of a share', () => {
     const story = new ConsortiumStory();
     const disputes = new Disputes(story);
-    const action = { kind: 'consortium', id: story.id };
+    const action = { kind: 'consortium', id: story.id } as const;
     const share = { itemId: 'charge_share', action, against: 'capital', amount: etb(20_000) };
     story.posts({ party: { kind: 'MEMBER', id: first }, ...share });
     const opened = disputes.opens({ enterpriseId: first, lineId: share.itemId, action });
@@ -159,7 +159,7 @@ describe('A dispute about a bill', () => {
     const deliveryId = story.delivers(1, 50);
     const disputes = new Disputes(story);
     const [lineId] = Object.keys(story.openOn(first));
-    const line = { enterpriseId: first, lineId: lineId!, action: { kind: 'jointSale', id: story.id } };
+    const line = { enterpriseId: first, lineId: lineId!, action: { kind: 'jointSale', id: story.id } as const };
     const sharesAll = () => {
       story.judges(story.sends(deliveryId), 50);
       story.ends().buyerPays().shares();

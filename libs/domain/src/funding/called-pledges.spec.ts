@@ -98,7 +98,7 @@ describe('A pledge that was entered for the wrong member and has already been ch
 
   it('moves its part of the loss to the right member after the funding of a machine was called off', () => {
     const story = called(new AssetStory({ until: 'REGISTERED' }));
-    const advanceFor = { kind: 'sharedAsset', id: story.id };
+    const advanceFor = { kind: 'sharedAsset', id: story.id } as const;
     story.writeOff(supplierId, idIn(story.pay(supplierId, 300_00, { advanceFor }), 'itemId'));
     story.does(CancelFunding, { reason: 'The dealer is bankrupt.' });
     moves(story)();

@@ -39,7 +39,7 @@ const cancels = (story: AssetStory, more: object = {}) =>
 
 /** The dealer got so much in advance and will never deliver: two people say so. */
 function loses(story: AssetStory, birr: number): string {
-  const advanceFor = { kind: 'sharedAsset', id: story.id };
+  const advanceFor = { kind: 'sharedAsset', id: story.id } as const;
   return idIn(
     story.writeOff(supplierId, idIn(story.pay(supplierId, Math.round(birr * 100), { advanceFor }), 'itemId')),
     'itemId',

@@ -38,7 +38,7 @@ describe('A run of dues', () => {
     const { story, books, run, batchId, itemId, listDocuments } = charge({ isInvoiced: true });
     const sumDocuments = () => sumBy(listDocuments(), ({ total }) => total.minor);
     const disputes = new Disputes(story);
-    const action = { kind: 'dues', id: batchId };
+    const action = { kind: 'dues', id: batchId } as const;
     disputes.decides(disputes.opens({ enterpriseId: first, lineId: itemId, action }), { amount: etb(40) });
     expect(sumDocuments()).toBe(40_00);
     books.approve(books.proposeReversal(run));

@@ -34,7 +34,11 @@ describe('The numbers of members’ invoices', () => {
 
   it('advance by two when a treasurer replaces an invoice', () => {
     const story = new Story();
-    const invoice = { action: { kind: 'bulkPurchase', id: 'purchase_1' }, enterpriseId: memberId(1), invoiceId: 'one' };
+    const invoice = {
+      action: { kind: 'bulkPurchase', id: 'purchase_1' } as const,
+      enterpriseId: memberId(1),
+      invoiceId: 'one',
+    };
     const replace = (by = treasurer) => story.tries(ReplaceMemberInvoice, invoice, by).refusal?.code;
     expect([replace(delegateOf(memberId(1))), replace(), replace()]).toEqual([
       'NOT_PERMITTED',
@@ -46,7 +50,7 @@ describe('The numbers of members’ invoices', () => {
 
   it('name the buyer of a sale, and no member, when its invoice is replaced', () => {
     const story = new Story();
-    const invoice = { action: { kind: 'jointSale', id: 'sale_1' }, invoiceId: 'one' };
+    const invoice = { action: { kind: 'jointSale', id: 'sale_1' } as const, invoiceId: 'one' };
     expect(story.tries(ReplaceMemberInvoice, invoice, treasurer).refusal?.field).toBe('enterpriseId');
     expect(story.does(ReplaceMemberInvoice, { ...invoice, buyerId: 'supplier_1' }, treasurer).events).toMatchObject([
       { type: 'SaleInvoiceReplaced', data: { buyerId: 'supplier_1' } },
@@ -55,7 +59,7 @@ describe('The numbers of members’ invoices', () => {
   });
 
   it('are given only by the system', () => {
-    const billing = { action: { kind: 'bulkPurchase', id: 'purchase_1' }, billingId: 'a', count: 1 };
+    const billing = { action: { kind: 'bulkPurchase', id: 'purchase_1' } as const, billingId: 'a', count: 1 };
     expect(new Story().tries(NumberInvoices, billing, coordinator).refusal?.code).toBe('NOT_PERMITTED');
   });
 });

@@ -23,7 +23,7 @@ export function bills(
 }
 
 function postBill(story: AnyStory, id: EnterpriseId, minor: number, dueAt: Instant, itemId: string): void {
-  const action = { kind: 'orderRound', id: `round_${itemId}` };
+  const action = { kind: 'orderRound', id: `round_${itemId}` } as const;
   const bill = { itemId, action, amount: money(minor, story.currency), dueAt };
   story.world.ask(PostObligation, { party: { kind: 'MEMBER', id }, ...bill }, systemActor);
 }

@@ -1,6 +1,7 @@
 import type { Map, OrderedMap } from 'immutable';
 import {
   money,
+  type ActionRefKind,
   type CommandDefinition,
   type Currency,
   type DomainEvent,
@@ -65,7 +66,7 @@ export type PlainAccount = Omit<OpenAccount, 'items' | 'matches'> & {
 /** The fact of this type. */
 type FactOf<Name> = Extract<NewFact, { fact: Name }>;
 type AccountParty = { readonly kind: 'MEMBER' | 'SUPPLIER' | 'BOOK'; readonly id: string };
-type EnteredItem = { kind: string; action?: { kind: string; id: string }; movedFrom?: { party: AccountParty } };
+type EnteredItem = { kind: string; action?: { kind: ActionRefKind; id: string }; movedFrom?: { party: AccountParty } };
 type PaymentDetails = Omit<CommandData<typeof EnterPayment>, 'party' | 'amount'>;
 type CommandData<Definition> =
   Definition extends CommandDefinition<infer Data, infer _, infer __, infer ___> ? Data : never;

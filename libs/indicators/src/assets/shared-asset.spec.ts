@@ -9,7 +9,7 @@ import { day, fact, firm, fold, owes, saves, shows } from '../testing/facts';
 // An action that goes on for years, in which an enterprise's part comes in pieces: bookings, each with its own way.
 
 const booking = (part: string): { action: ActionRef } => ({ action: { kind: 'sharedAsset', id: 'asset', part } });
-const asset = { action: { kind: 'sharedAsset', id: 'asset' } };
+const asset = { action: { kind: 'sharedAsset', id: 'asset' } as const };
 
 const books = (who: string, part: string, due = 0): Fact[] => [
   fact({ fact: 'committed', enterprise: firm(who), value: null, binding: true }, booking(part)),

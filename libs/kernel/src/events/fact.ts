@@ -1,16 +1,18 @@
 // Facts say what an event means for participation, savings or reliability, in words that all kinds of joint action
 // share. For example, an enterprise is `invited`, has `responded`, and has `committed` itself. What it then has to do
 // is an obligation: `obligationDue` announces it, and `obligationDischarged` says how well it was kept.
+import type { ActionKind } from '../values/action-kinds';
 import type { Instant } from '../values/clock';
 import type { AssociationId, EnterpriseId } from '../values/ids';
 import type { Money } from '../values/money';
 import type { Quantity } from '../values/quantity';
 
-/**
- * The joint action that a fact belongs to. `kind` is the category of its stream, such as bulkPurchase or sharedAsset.
- */
+/** What belongs to no joint action names its dues, its opening list, its enterprise or its book instead. */
+export type ActionRefKind = ActionKind | 'dues' | 'openingList' | 'enterprise' | 'book';
+
+/** The joint action that a fact belongs to. */
 export interface ActionRef {
-  readonly kind: string;
+  readonly kind: ActionRefKind;
   readonly id: string;
   /**
    * The part of the action that the fact is about, such as one booking or run of a shared asset, where an enterprise

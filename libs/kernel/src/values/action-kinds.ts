@@ -65,3 +65,13 @@ export function isIdOf(id: string | null | undefined, ...kinds: readonly ActionK
   const kind = id ? kindOfId(id) : undefined;
   return kind !== undefined && kinds.includes(kind);
 }
+
+/** The kind whose streams have this category, or undefined for other streams, such as accounts. */
+export const kindOfCategory = (category: string): ActionKind | undefined =>
+  Object.hasOwn(actionKindTable, category) ? (category as ActionKind) : undefined;
+
+export const idFieldOf = (kind: ActionKind) => actionKindTable[kind].idField;
+
+/** Lists the kinds that are marked `true`, in the given order. Each kind must be marked, so a new one is not forgotten. */
+export const listKindsWhere = (marks: Readonly<Record<ActionKind, boolean>>): ActionKind[] =>
+  (Object.keys(marks) as ActionKind[]).filter((kind) => marks[kind]);

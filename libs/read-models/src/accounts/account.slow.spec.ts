@@ -126,7 +126,7 @@ describe('A debt in the read model of accounts', () => {
       {
         party: { kind: 'MEMBER', id: first },
         itemId: 'surplus',
-        action: { kind: 'fair', id: 'f' },
+        action: { kind: 'campaign', id: 'f' },
         amount: etb(-9_600),
       },
       systemActor,
@@ -147,7 +147,7 @@ describe('A debt in the read model of accounts', () => {
 
 it('Account items can be filtered to the association’s own accounts, leaving out debts to a consortium', async () => {
   const story = charged();
-  const action = { kind: 'consortium', id: 'consortium_press' };
+  const action = { kind: 'consortium', id: 'consortium_press' } as const;
   const owed = { party: { kind: 'MEMBER' as const, id: first }, itemId: 'charge_there', action, amount: etb(5) };
   story.world.ask(PostObligation, { ...owed, book: 'consortium_press' }, systemActor);
   const inBooks = async (filter: ItemFilter) =>

@@ -9,7 +9,7 @@ import {
   outcomeFields,
   personIdSchema,
 } from '@jointly/domain';
-import { moneySchema, nullable, described, enumSchema } from '@jointly/kernel';
+import { moneySchema, nullable, described, enumSchema, type ActionRef } from '@jointly/kernel';
 import { evidence, id, sealedText, defineDocument, openedAt, type ListedDocumentOf } from '../document';
 
 const statement = defineDocument('DisputeStatement', 'A statement in a dispute.', {
@@ -61,5 +61,5 @@ export const disputeShape = defineDocument('Dispute', 'A dispute between a membe
 
 export interface DisputeDocument extends ListedDocumentOf<typeof disputeShape> {
   /** The disputed joint action. Commands that decide on the dispute have to name it. */
-  readonly action: { readonly kind: string; readonly id: string };
+  readonly action: ActionRef;
 }

@@ -49,7 +49,7 @@ describe('A bill that a guarantor pays before it is due', () => {
     const enterprise = memberId(1);
     const amount = money(-story.owes(enterprise), story.currency);
     const paid = { party: { kind: 'MEMBER' as const, id: enterprise }, itemId: 'guarantee_1_settled', amount };
-    const action = { kind: 'consortium', id: 'consortium_1' };
+    const action = { kind: 'consortium', id: 'consortium_1' } as const;
     story.world.decide(
       PostObligation,
       story.world.command(PostObligation, { ...paid, action, book: 'association', guaranteed: true }, systemActor),

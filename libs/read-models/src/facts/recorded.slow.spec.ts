@@ -65,7 +65,11 @@ const firstBill = (story: RecordStory) => Object.keys(story.openOn(first))[0]!;
 
 function lowerBill(story: RecordStory, reason: string): RecordStory {
   const disputes = new Disputes(story);
-  const bill = { enterpriseId: first, lineId: firstBill(story), action: { kind: 'recordedAction', id: story.id } };
+  const bill = {
+    enterpriseId: first,
+    lineId: firstBill(story),
+    action: { kind: 'recordedAction', id: story.id } as const,
+  };
   disputes.decides(disputes.opens(bill, { reason }), { amount: etb(204) });
   return story;
 }

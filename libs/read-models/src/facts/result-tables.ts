@@ -10,7 +10,7 @@ export const everyMember = '*';
 /** The value in that column for a fact about leftovers, which concerns the later rounds of its book. */
 export const stockFacts = 'stock';
 
-export type ResultTimes = ActionTimes & { readonly kind: string };
+export type ResultTimes = ActionTimes & Pick<ActionRef, 'kind'>;
 
 export const resultTables = {
   /** Each body is a `ResultFact`. */

@@ -87,7 +87,7 @@ describe.each([
   it('counts with the lowered amount as its cost after a dispute has reduced its bill', async () => {
     const { story, billId } = billed();
     const disputes = new Disputes(story);
-    const action = story.account(first).items.get(billId)?.action ?? { kind: '', id: '' };
+    const action = story.account(first).items.get(billId)!.action!;
     disputes.decides(disputes.opens({ enterpriseId: first, lineId: billId, action }), { amount: etb(250) });
     expect(await resultsOf(story)).toMatchObject({ costTogether: etb(250), account: { billed: etb(250) } });
   });

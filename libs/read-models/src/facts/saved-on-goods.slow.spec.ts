@@ -44,7 +44,7 @@ function sellFromShelf(story: RoundStory, goods: object): RoundStory {
 function lowerBill(story: RoundStory, amount: number, reason = 'NOT_AS_AGREED'): RoundStory {
   const disputes = new Disputes(story);
   const [lineId = ''] = Object.keys(story.openOn(first));
-  const action = { kind: 'orderRound', id: story.named.roundId };
+  const action = { kind: 'orderRound', id: story.named.roundId } as const;
   disputes.decides(disputes.opens({ enterpriseId: first, lineId, action }, { reason }), { amount: etb(amount) });
   return story;
 }

@@ -1,7 +1,16 @@
 // What the read model of fundings stores and the API shows. `perEnterprise` and `sumOf` limit who may see a field.
 import { Type } from '@sinclair/typebox';
 import { enterpriseIdSchema, FundingOpened, grantFields, idSchema, instantSchema } from '@jointly/domain';
-import { moneySchema, perEnterprise, nullable, described, sumOf, enumSchema, type Instant } from '@jointly/kernel';
+import {
+  moneySchema,
+  perEnterprise,
+  nullable,
+  described,
+  sumOf,
+  enumSchema,
+  type ActionRef,
+  type Instant,
+} from '@jointly/kernel';
 import { id, sealedText, defineDocument, type DocumentOf, type ListedDocumentOf } from '../document';
 
 const pledge = defineDocument('Pledge', 'What a member pledged.', {
@@ -72,5 +81,5 @@ export interface FundingDocument extends ListedDocumentOf<typeof fundingShape> {
   readonly movedAt?: Instant;
   readonly targetCorrectedAt?: Instant;
   /** The joint action for which money is raised. */
-  readonly action: { readonly kind: string; readonly id: string };
+  readonly action: ActionRef;
 }

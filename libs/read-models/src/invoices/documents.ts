@@ -8,7 +8,15 @@ import {
   paymentAccountFields,
   type AccountDetails,
 } from '@jointly/domain';
-import { described, enumSchema, moneySchema, nullable, optional, type SealedAt } from '@jointly/kernel';
+import {
+  described,
+  enumSchema,
+  moneySchema,
+  nullable,
+  optional,
+  type ActionRefKind,
+  type SealedAt,
+} from '@jointly/kernel';
 import { bookId, defineDocument, id, sealedText, type DocumentOf } from '../document';
 
 export const billingDetailsShape = defineDocument('BillingDetails', 'The seller or the buyer, as invoices name it.', {
@@ -126,7 +134,7 @@ export interface MemberInvoiceDocument extends Omit<DocumentOf<typeof memberInvo
   readonly corrects: string | undefined;
   /** The id of the first invoice, if this document corrects or replaces another. */
   readonly chainId?: string;
-  readonly actionKind: string;
+  readonly actionKind: ActionRefKind;
   /** Its item on the member's account. A note that cancels a replaced invoice has none. */
   readonly itemId?: string;
   /** The number of the event with its content. */

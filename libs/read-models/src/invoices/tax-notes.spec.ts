@@ -40,7 +40,7 @@ it('A replaced invoice keeps its note, and the new one and its credit note state
   const { story, lotId } = sell({ taxRate: '0', taxNote: 'Export' });
   correct(story, { taxNote: 'Reverse charge' });
   const [invoice] = await listInvoices(story);
-  const action = { kind: 'jointSale', id: story.id };
+  const action = { kind: 'jointSale', id: story.id } as const;
   story.does(ReplaceMemberInvoice, { action, buyerId: exporter, invoiceId: invoice!.id }, treasurer);
   story.judges(lotId, 90);
   expect(await listNotes(story)).toEqual(['Export', 'Export', 'Reverse charge', 'Reverse charge']);

@@ -7,7 +7,7 @@ import {
   type findMemberInvoice,
   type InvoiceBookEvent,
 } from '@jointly/domain';
-import { Decimal, money, parseStreamId, partId, negateMoney, type Money } from '@jointly/kernel';
+import { Decimal, money, parseStreamId, partId, negateMoney, type ActionKind, type Money } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { bookIdOf } from '../document';
 import type { MemberInvoiceDocument, UnissuedInvoice } from './documents';
@@ -47,7 +47,8 @@ function findOrigin(bill: Bill, event: Recorded<InvoiceBookEvent>, tables: Invoi
     return { actionKind: action.kind, actionId: action.id, itemId, corrects, deliveredAt, ...paymentFields };
   }
   const { billingId, corrects: correctedBillingId, enterpriseId, total, prepaid } = bill;
-  const { category: actionKind, id: actionId } = parseStreamId(event.stream);
+  const { category, id: actionId } = parseStreamId(event.stream);
+  const actionKind = category as ActionKind;
   const itemIdPrefix = actionKind === 'orderRound' ? 'item' : 'charge';
   const isForBuyer = actionKind === 'jointSale';
   // A use of a machine that is charged by itself names its item.

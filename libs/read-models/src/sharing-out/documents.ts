@@ -2,7 +2,7 @@
 // field.
 import { Type, type TSchema } from '@sinclair/typebox';
 import { distributionFields, idSchema, surplusPartSchema } from '@jointly/domain';
-import { described, enumSchema, memberTotal, nullable, orThrow, perEnterprise } from '@jointly/kernel';
+import { described, enumSchema, memberTotal, nullable, orThrow, perEnterprise, type ActionRef } from '@jointly/kernel';
 import { id, defineDocument, type ListedDocumentOf } from '../document';
 
 const { surplus, received, spent, carried, putAside, ...publicFields } = distributionFields;
@@ -32,5 +32,5 @@ export const distributionShape = defineDocument('Distribution', 'A distribution 
 
 export interface DistributionDocument extends ListedDocumentOf<typeof distributionShape> {
   /** The joint action that earned the surplus. */
-  readonly action: { readonly kind: string; readonly id: string };
+  readonly action: ActionRef;
 }

@@ -1,6 +1,7 @@
 // A course lists the usual stages of a kind of joint action, such as ordering, delivery and billing. A detour is
 // something else that people may do after a stage, such as voiding an invoice. Histories are made of these moves.
 import { associationBook, bookOf } from '@jointly/domain';
+import type { ActionKind } from '@jointly/kernel';
 import { attempt, type Play } from '../play';
 
 type Move = (play: Play) => unknown;
@@ -11,7 +12,7 @@ export type Detours = Readonly<Record<string, ActionMove>>;
 
 /** The life of a kind of joint action. */
 export interface Course {
-  readonly kind: string;
+  readonly kind: ActionKind;
   /** @returns the id of a new joint action */
   readonly open: (play: Play) => string;
   /** What usually happens, in its order. Each stage comes with what else people may do just after it. */

@@ -2,7 +2,16 @@
 import { buildSections, bookOf, instantSchema, momentBefore, type FinancialYear } from '@jointly/domain';
 import { addUpResults, type ResultLine } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
-import { described, groupBy, idsOf, money, moneySchema, nullable, type Currency } from '@jointly/kernel';
+import {
+  described,
+  groupBy,
+  idsOf,
+  money,
+  moneySchema,
+  nullable,
+  type ActionRefKind,
+  type Currency,
+} from '@jointly/kernel';
 import {
   loadBalancesBetween,
   consortia,
@@ -38,7 +47,7 @@ const yearShape = defineDocument('ConsortiumYear', 'The results of a consortium 
 
 /** Adds up what all members bought, sold and saved, from their result lines in the consortium's joint actions. */
 function addUpForMembers(lines: readonly ResultLine[], currency: Currency) {
-  const addUpAccount = (...kinds: string[]) =>
+  const addUpAccount = (...kinds: ActionRefKind[]) =>
     addUpResults(
       lines.filter(({ action }) => kinds.includes(action.kind)),
       currency,

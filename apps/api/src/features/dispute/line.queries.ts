@@ -1,9 +1,16 @@
 // Finds what the log says about a disputed charge, booking or sale.
 import { duesKind, openingKind } from '@jointly/domain';
-import { latest, orThrow, systemActor, type EnterpriseId, type PersonId } from '@jointly/kernel';
+import {
+  kindOfId,
+  latest,
+  orThrow,
+  systemActor,
+  type ActionRef,
+  type EnterpriseId,
+  type PersonId,
+} from '@jointly/kernel';
 import { accounts, facts, history, type ItemDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { kindOf } from '../joint-actions/kinds';
 import { eventAt } from '../../core/queries/event-at';
 import { defineQuery } from '../../core/queries/query';
 
@@ -48,11 +55,10 @@ const findDueDate = ({ kind, dueAt, recordedAt }: ItemDocument) =>
   kind === 'OPENING' ? latest(recordedAt, dueAt ?? recordedAt) : dueAt;
 
 /** The joint action or the batch that a charge is from, with its kind as events name it, such as "bulkPurchase". */
-function describeAction({ actionId, batchId, kind }: ItemDocument): { kind: string; id: string } {
+function describeAction({ actionId, batchId, kind }: ItemDocument): ActionRef {
   const id = orThrow(actionId, 'the joint action of a disputed charge');
   if (batchId) return { kind: kind === 'OPENING' ? openingKind : duesKind, id };
-  const { aggregate } = orThrow(kindOf(id).targets[0], 'the main aggregate of a kind');
-  return { kind: aggregate.category, id };
+  return { kind: orThrow(kindOfId(id), 'the kind of a joint action'), id };
 }
 
 const maxEventsAboutLine = 20;

@@ -13,14 +13,14 @@ import {
   type Round,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { money, type EnterpriseId, type Money } from '@jointly/kernel';
+import { money, type ActionRef, type EnterpriseId, type Money } from '@jointly/kernel';
 import { loadRound, type LoadedRound } from './reading';
 import { wholeList } from '@jointly/read-models';
 
 /** The figures of a basket for which paying ahead does not apply or is not shown. */
 export const nothingAhead = { credit: null, waived: null, isPaidAhead: null };
 
-const toActionRef = (id: string) => ({ kind: 'orderRound', id });
+const toActionRef = (id: string): ActionRef => ({ kind: 'orderRound', id });
 
 /**
  * Loads the rounds that use a member's credit before this round does. They are the unbilled rounds of the same book

@@ -1,7 +1,18 @@
 // Officers enter payments. Each has an effect once a second person confirms it.
 import { Type } from '@sinclair/typebox';
 import { omit } from 'es-toolkit';
-import { accept, ifSet, money, moneySchema, named, optional, described, enumSchema } from '@jointly/kernel';
+import {
+  accept,
+  ifSet,
+  listKindsWhere,
+  money,
+  moneySchema,
+  named,
+  optional,
+  described,
+  enumSchema,
+  type ActionRefKind,
+} from '@jointly/kernel';
 import { bookOfCommand } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, instantSchema, listSchema, nameSchema, objectSchema } from '../../framework/schemas';
@@ -48,21 +59,29 @@ const tillSchema = enumSchema('Till', 'Where money is kept.', {
   TAX: 'Nowhere. The amount was withheld and is owed to the tax office.',
 });
 
+const advancedKinds = listKindsWhere({
+  bulkPurchase: true,
+  orderRound: true,
+  sharedAsset: true,
+  jointSale: true,
+  campaign: true,
+  consortium: true,
+  recordedAction: false,
+});
+const advancedKindsText = `${advancedKinds.slice(0, -1).join(', ')} or ${advancedKinds.at(-1)}`;
+
 /** The kind of joint action that an advance is for. Events name a kind by the category of its stream. */
-const advancedKindSchema = {
+const advancedKindSchema = Type.Unsafe<ActionRefKind>({
   ...idSchema,
-  pattern: '^(bulkPurchase|orderRound|sharedAsset|jointSale|campaign|consortium)$',
-  must: 'be bulkPurchase, orderRound, sharedAsset, jointSale, campaign or consortium',
-};
+  pattern: `^(${advancedKinds.join('|')})$`,
+  must: `be ${advancedKindsText}`,
+});
 
 export const jointActionSchema = named(
   'JointActionReference',
   'A joint action, by its kind and its id.',
   objectSchema({
-    kind: described(
-      advancedKindSchema,
-      'Its kind: bulkPurchase, orderRound, sharedAsset, jointSale, campaign or consortium.',
-    ),
+    kind: described(advancedKindSchema, `Its kind: ${advancedKindsText}.`),
     id: described(idSchema, 'An opaque id that never changes.'),
   }),
 );

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { days, later, money, type EnterpriseId } from '@jointly/kernel';
+import { days, later, money, type ActionRef, type EnterpriseId } from '@jointly/kernel';
 import { ConsortiumStory, memberId, testAssociation, rulesWith, supplierId, type Answer } from '../../testing';
 import { accountStream } from '../../framework/streams';
 import { openItems } from '../state/balances';
@@ -7,7 +7,7 @@ import { openItems } from '../state/balances';
 const shoemaker = memberId(1);
 const second = memberId(2);
 const cfa = (francs: number) => money(francs, 'XOF');
-const advanceFor = (story: ConsortiumStory) => ({ kind: 'consortium', id: story.id });
+const advanceFor = (story: ConsortiumStory): ActionRef => ({ kind: 'consortium', id: story.id });
 
 /** The bank pays out what the members decided to borrow. */
 function borrows(francs = 600_000_000): ConsortiumStory {

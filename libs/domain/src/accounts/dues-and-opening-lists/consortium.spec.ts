@@ -35,7 +35,7 @@ describe('In a consortium’s accounts', () => {
       undefined,
     ]);
     const disputes = new Disputes(story);
-    const action = { kind: duesKind, id: idIn(run, 'batchId') };
+    const action = { kind: duesKind, id: idIn(run, 'batchId') } as const;
     disputes.decides(disputes.opens({ enterpriseId: member, lineId: itemsOfBatch(run)[0]!, action }), {
       amount: etb(60),
     });

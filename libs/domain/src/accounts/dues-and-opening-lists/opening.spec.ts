@@ -86,7 +86,7 @@ describe('A list of opening balances', () => {
   it('can be disputed by a member, and a reduction is charged to the reserve', () => {
     const { story, books, list, balances, reserve } = opened();
     const disputes = new Disputes(story);
-    const action = { kind: openingKind, id: idIn(list, 'batchId') };
+    const action = { kind: openingKind, id: idIn(list, 'batchId') } as const;
     disputes.decides(disputes.opens({ enterpriseId: first, lineId: itemsOfBatch(list)[0]!, action }), {
       amount: etb(100),
     });

@@ -64,7 +64,7 @@ describe('Correcting the amount of one line in a run of dues or an opening list'
   it('keeps the reduction that mediators had granted on the line', () => {
     const { story, books, propose, run, itemId } = charged();
     const disputes = new Disputes(story);
-    const action = { kind: 'dues', id: idIn(run, 'batchId') };
+    const action = { kind: 'dues', id: idIn(run, 'batchId') } as const;
     disputes.decides(disputes.opens({ enterpriseId: first, lineId: itemId, action }), { amount: etb(40) });
     expect(story.owes(first)).toBe(40_00);
     books.approve(propose(run, itemId, 110, first));

@@ -1,6 +1,6 @@
 // The parts that the events of an account are made of.
 import { Type, type Static } from '@sinclair/typebox';
-import { described, moneySchema, optional } from '@jointly/kernel';
+import { described, moneySchema, optional, type ActionRefKind } from '@jointly/kernel';
 import {
   countSchema,
   idSchema,
@@ -17,14 +17,17 @@ import { accountsOfBook } from '../chart';
 export const partySchema = objectSchema({ kind: oneOfSchema(['MEMBER', 'SUPPLIER', 'BOOK']), id: idSchema });
 export type Party = Static<typeof partySchema>;
 
+/** Any id passes this schema, so that a new kind changes no event's schema. */
+const kindSchema = Type.Unsafe<ActionRefKind>(idSchema);
+
 /**
  * The joint action that an item comes from. `kind` is the category of its stream. `part` is the id of something within
  * it, such as a booking or a production run.
  */
-export const actionSchema = objectSchema({ kind: idSchema, id: idSchema, part: optional(idSchema) });
+export const actionSchema = objectSchema({ kind: kindSchema, id: idSchema, part: optional(idSchema) });
 export type Action = Static<typeof actionSchema>;
 
-export const wholeActionSchema = objectSchema({ kind: idSchema, id: idSchema });
+export const wholeActionSchema = objectSchema({ kind: kindSchema, id: idSchema });
 export type WholeAction = Static<typeof wholeActionSchema>;
 
 const idPattern = '[A-Za-z0-9_-]{1,80}';

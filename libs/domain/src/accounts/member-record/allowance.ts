@@ -9,6 +9,7 @@ import {
   ifSet,
   money,
   orThrow,
+  type ActionRefKind,
   type AssociationId,
   type EnterpriseId,
   type Instant,
@@ -32,7 +33,7 @@ import { isUnbilled } from './commitment';
 import { getCounting, type Counting } from './counting';
 import { paidOnTime } from './outcomes';
 
-const purchaseKinds: ReadonlySet<string | undefined> = new Set(['bulkPurchase', 'orderRound']);
+const purchaseKinds = new Set<ActionRefKind | undefined>(['bulkPurchase', 'orderRound']);
 
 /** The member's bills and prepayments for purchases. */
 const purchaseDebts = ({ items }: OpenAccount): Item[] =>

@@ -12,7 +12,7 @@ it.each([
   'Dues that were disputed %s their due day, on day %d, are %d days late after a reversal',
   (_when, day, daysPastDue) => {
     const story = new PurchaseStory();
-    const action = { kind: duesKind, id: 'dues_1' };
+    const action = { kind: duesKind, id: 'dues_1' } as const;
     const dues = { itemId: 'dues', action, amount: etb(100), dueAt: daysAfter(story.world.now, 14) };
     story.does(PostObligation, { party: memberParty(member), ...dues }, systemActor);
     expect(

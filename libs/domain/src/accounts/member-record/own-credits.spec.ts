@@ -1,5 +1,5 @@
 // What a joint action credits to a member belongs to the member's bill for that joint action.
-import { daysAfter, daysBefore, systemActor } from '@jointly/kernel';
+import { daysAfter, daysBefore, systemActor, type ActionRefKind } from '@jointly/kernel';
 import { KnownBuyerStory } from '../../kinds/joint-sale/known-buyer.fixture';
 import { RecordRoundEmpties, RecordRoundReceipt } from '../../kinds/order-round';
 import { article, etb, exporter, price, RoundStory } from '../../testing';
@@ -11,7 +11,7 @@ import { allItems } from '../state/items';
 import { lenderFiguresIn, member, passDays, trustIn } from '../trust.fixture';
 
 /** The member owes 100 for something older, and 300 for a round. It returns crates for 60, which are refunded on day 70. */
-function returnCrates(olderKind: string, paid: number): RoundStory {
+function returnCrates(olderKind: ActionRefKind, paid: number): RoundStory {
   const story = new RoundStory();
   const olderBill = { itemId: 'older', action: { kind: olderKind, id: 'older_1' }, amount: etb(100) };
   story.does(PostObligation, { party: memberParty(member), ...olderBill }, systemActor);
@@ -27,7 +27,7 @@ function returnCrates(olderKind: string, paid: number): RoundStory {
 const listOpen = (story: RoundStory) => openItems(story.account(member)).map(({ open }) => open / 100);
 
 describe('A refund for crates', () => {
-  it.each([duesKind, 'recordedAction', 'sharedAsset', 'orderRound'])(
+  it.each([duesKind, 'recordedAction', 'sharedAsset', 'orderRound'] as const)(
     'settles the rest of its own bill before an older bill of the kind %s',
     (olderKind) => {
       const story = returnCrates(olderKind, 240);
@@ -38,14 +38,17 @@ describe('A refund for crates', () => {
   it.each([
     [duesKind, [100, 140]],
     ['orderRound', [40, 200]],
-  ])('that does not cover its bill goes to an older one only if that is for a round: %s', (olderKind, open) => {
-    expect(listOpen(returnCrates(olderKind, 100))).toEqual(open);
-  });
+  ] as const)(
+    'that does not cover its bill goes to an older one only if that is for a round: %s',
+    (olderKind, open) => {
+      expect(listOpen(returnCrates(olderKind, 100))).toEqual(open);
+    },
+  );
 });
 
 it('A refund that settled an older bill in time stays in time if its round gets a later day', () => {
   const story = new RoundStory();
-  const olderBill = { itemId: 'older', action: { kind: 'orderRound', id: 'older_1' }, amount: etb(60) };
+  const olderBill = { itemId: 'older', action: { kind: 'orderRound', id: 'older_1' } as const, amount: etb(60) };
   const dueAt = daysAfter(story.world.now, 20);
   story.does(PostObligation, { party: memberParty(member), ...olderBill, dueAt }, systemActor);
   const milk = article('MILK', '20', { deposit: price('5') });

@@ -32,7 +32,7 @@ describe('If the wrong bill is voided on day 50, the increase in the right one',
 it('An overdue bill that was set off and issued again stays overdue when that credit is lowered', () => {
   const story = new PurchaseStory();
   function post(itemId: string, assetId: string, birr: number, more: object = {}): void {
-    const item = { itemId, action: { kind: 'sharedAsset', id: assetId }, amount: etb(birr), ...more };
+    const item = { itemId, action: { kind: 'sharedAsset', id: assetId } as const, amount: etb(birr), ...more };
     story.wait(1).does(PostObligation, { party: memberParty(member), ...item }, systemActor);
   }
   post('bill', 'asset_1', 100, { dueAt: daysAfter(story.world.now, 30) });

@@ -40,7 +40,12 @@ const replace: Step = (story, slips) => story.pay(member, 50_00, { replaces: sli
 const wait: Step = () => undefined;
 
 function post(story: PurchaseStory, birr: number, more: object = {}): void {
-  const item = { itemId: 'posted', action: { kind: 'sharedAsset', id: 'asset_1' }, amount: etb(birr), ...more };
+  const item = {
+    itemId: 'posted',
+    action: { kind: 'sharedAsset', id: 'asset_1' } as const,
+    amount: etb(birr),
+    ...more,
+  };
   story.does(PostObligation, { party: memberParty(member), ...item }, systemActor);
 }
 
@@ -215,7 +220,7 @@ describe.each([
 
 it('Returned crates stay out of the highest balance if their bill is moved to a later day', () => {
   const story = new PurchaseStory();
-  const action = { kind: 'orderRound', id: 'round_1' };
+  const action = { kind: 'orderRound', id: 'round_1' } as const;
   const from = daysBefore(story.world.now, 1);
   post(story, 100, { action, datedAt: from, dueAt: daysAfter(from, 30) });
   post(story.wait(3), -20, { action, itemId: 'crates' });
@@ -226,7 +231,7 @@ it('Returned crates stay out of the highest balance if their bill is moved to a 
 
 it('The rest of a bill stays overdue if a set-off is replaced while the bill is issued again', () => {
   const story = new PurchaseStory();
-  const credit = { action: { kind: 'sharedAsset', id: 'asset_2' }, datedAt: story.world.now };
+  const credit = { action: { kind: 'sharedAsset', id: 'asset_2' } as const, datedAt: story.world.now };
   post(story, 100, { dueAt: daysAfter(story.world.now, 30) });
   post(story, -40, { ...credit, itemId: 'wrong' });
   post(story.wait(50), 40, { ...credit, itemId: 'withdrawn', undoes: 'wrong' });

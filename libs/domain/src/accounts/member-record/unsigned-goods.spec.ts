@@ -6,7 +6,12 @@ import { member, passDays, trustIn } from '../trust.fixture';
 /** A bill of 1,000 has 200 for goods that the member did not sign for. All is paid in time, but one payment bounces. */
 function payAgain(bounced: number, dayCount: number, formulaVersion?: number) {
   const story = new Story();
-  const bill = { itemId: 'bill', action: { kind: 'orderRound', id: 'round_1' }, amount: etb(1_000), unsigned: 200_00 };
+  const bill = {
+    itemId: 'bill',
+    action: { kind: 'orderRound', id: 'round_1' } as const,
+    amount: etb(1_000),
+    unsigned: 200_00,
+  };
   const party = { kind: 'MEMBER', id: member } as const;
   story.does(PostObligation, { party, ...bill, dueAt: daysAfter(morning, 10) }, systemActor);
   story.pay(member, 1_000_00 - bounced);

@@ -12,7 +12,7 @@ function owing(...bills: number[]) {
   const story = new PurchaseStory({ rules: { smallDifferenceLimit: etb(1) } });
   for (const [place, minor] of bills.entries()) {
     const dueAt = later(story.world.now, days(30 + place));
-    const action = { kind: 'campaign', id: 'campaign_1' };
+    const action = { kind: 'campaign', id: 'campaign_1' } as const;
     story.does(
       PostObligation,
       { party, itemId: `bill_${place}`, action, amount: story.money(minor), dueAt },

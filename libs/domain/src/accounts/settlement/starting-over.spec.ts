@@ -120,7 +120,7 @@ describe('Processes that read the log again from its start', () => {
     const story = new AssetStory({ members: 4 });
     const part = story.uses(1, tomorrow(8), tomorrow(12));
     const [lineId] = Object.keys(story.openOn(first)) as [string];
-    const action = { kind: 'sharedAsset', id: story.id, part };
+    const action = { kind: 'sharedAsset', id: story.id, part } as const;
     const corrects = (itemId: string, birr: number, undoes: string) => {
       const party = { kind: 'MEMBER', id: first } as const;
       story.does(PostObligation, { party, itemId, action, against: 'use', amount: etb(birr), undoes }, systemActor);

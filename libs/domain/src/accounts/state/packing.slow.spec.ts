@@ -131,7 +131,7 @@ describe('An account with a bill and a payment every four days', () => {
     ),
   );
   const bills = (itemId: string, minor: number): Answer => {
-    const bill = { itemId, action: { kind: 'campaign', id: itemId }, amount: money(minor, 'ETB') };
+    const bill = { itemId, action: { kind: 'campaign', id: itemId } as const, amount: money(minor, 'ETB') };
     return story.does(PostObligation, { party: { kind: 'MEMBER', id: member }, ...bill }, systemActor);
   };
   const payments: string[] = [];

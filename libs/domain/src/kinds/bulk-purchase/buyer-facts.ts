@@ -1,11 +1,11 @@
 // States who bought together, in a fact that is called a "tie". The facts are corrected when the buyers change
 // afterwards: an order is moved to another member or corrected to zero, or a member takes leftover goods.
-import type { EnterpriseId, NewFact } from '@jointly/kernel';
+import type { ActionRef, EnterpriseId, NewFact } from '@jointly/kernel';
 import type { RecordedBulkPurchaseEvent } from './events';
 import { findOrder } from './state/evolve/commitment';
 import type { Purchase } from './state/purchase';
 
-const actionOf = ({ purchaseId: id }: Purchase) => ({ kind: 'bulkPurchase', id });
+const actionOf = ({ purchaseId: id }: Purchase): ActionRef => ({ kind: 'bulkPurchase', id });
 
 /** The members that still have an order, and got goods. */
 function listBuyers(purchase: Purchase): EnterpriseId[] {

@@ -4,6 +4,7 @@ import {
   Decimal,
   quantityFromDecimal,
   sumAmounts,
+  type ActionRef,
   type EnterpriseId,
   type Instant,
   type Quantity,
@@ -60,7 +61,7 @@ export const bulkPurchaseResults: ResultTable<Purchase, BulkPurchaseEvent> = {
   PrepaymentChanged: (_before, { data }, purchase) => [prepaidFact(purchase, data.enterpriseId)],
 };
 
-const actionOf = ({ purchaseId: id }: Purchase) => ({ kind: 'bulkPurchase', id });
+const actionOf = ({ purchaseId: id }: Purchase): ActionRef => ({ kind: 'bulkPurchase', id });
 
 const findLastArrival = (purchase: Purchase): Instant | undefined => listArrivals(purchase).sort().at(-1);
 

@@ -130,7 +130,7 @@ describe('A campaign', () => {
 
   it('frees payments made in advance for refund or other debts once it is over', () => {
     const story = atTheFair();
-    const advanceFor = { kind: 'campaign', id: story.id };
+    const advanceFor = { kind: 'campaign', id: story.id } as const;
     story.pay(supplierId, 500_00, { advanceFor });
     const late = story.enter(first, 700_00, { advanceFor });
     expect(story.account(supplierId).items.some(({ bound }) => bound === true)).toBe(true);
@@ -143,7 +143,7 @@ describe('A campaign', () => {
 
   it('charges its contributors for an advance to a supplier that is written off after it was called off', () => {
     const story = settled(atTheFair());
-    const advanceFor = { kind: 'campaign', id: story.id };
+    const advanceFor = { kind: 'campaign', id: story.id } as const;
     const paid = idIn(story.pay(supplierId, 300_00, { advanceFor }), 'itemId');
     story.ends('The fair was cancelled.');
     story.writeOff(supplierId, paid);

@@ -89,7 +89,7 @@ const verifiedFactId = (event: EventId): string => `${event}/verified`;
 const savingFields = (id: string, enterprise: EnterpriseId, stage: SavingStage) => ({
   ...({ fact: 'saving', stage, enterprise, baseline: id } as const),
   quantity: quantityFromDecimal(new Decimal(1), 'part'),
-  action: { kind: 'campaign', id },
+  action: { kind: 'campaign', id } as const,
 });
 
 /**

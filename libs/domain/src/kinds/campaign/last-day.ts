@@ -21,7 +21,7 @@ export function findUsualDay({ fair, ended, holdsAmounts }: Campaign, now: Insta
 
 /** Moves what counts on the last day to a corrected one: the held costs, and later costs that state no day. */
 export function moveCosts({ campaignId: id, costs, ended, holdsAmounts }: Campaign, to: Instant) {
-  const action = { kind: 'campaign', id };
+  const action = { kind: 'campaign', id } as const;
   const change = { from: ended?.tradedAt, to };
   const laterCosts = costs.filter(
     ({ incurredAt, isHeld, tradedAt }) => !incurredAt && !isHeld && tradedAt === change.from,

@@ -14,7 +14,7 @@ const kind = 'campaign';
 export const campaignResults: ResultTable<CampaignState, CampaignEvent> = {
   CampaignEnded: (before, { data, occurredAt }, campaign) => {
     const { campaignId: id, spent, enterpriseIds, parts, tradedAt } = data;
-    const action = { kind, id };
+    const action = { kind, id } as const;
     const { alone, compared, tax } = comparedSpending(campaign);
     // `parts` has the members' savings. It is empty if nothing can be compared.
     const baselines = parts.length > 0 ? [{ ...standalone, minor: alone }] : [];
@@ -46,6 +46,6 @@ export const campaignResults: ResultTable<CampaignState, CampaignEvent> = {
 /** Sales count as a negative cost (`compared`) against a baseline of zero, so that they come out as a gain. */
 function comparedSales(report: CampaignData<'CampaignSalesRejected'>, compared: number, at: Instant): ResultFact {
   const baselines = [{ basis: campaignSales, class: 'SOFT' as const, minor: 0 }];
-  const action = { kind, id: report.campaignId, part: 'sales' };
+  const action = { kind, id: report.campaignId, part: 'sales' } as const;
   return { fact: 'compared', action, enterprise: report.enterpriseId, bill: 0, compared, baselines, at };
 }

@@ -1,4 +1,4 @@
-import { ifSet, money, negateMoney, sumAmounts } from '@jointly/kernel';
+import { ifSet, money, negateMoney, sumAmounts, type ActionRef } from '@jointly/kernel';
 import { postHold, postRelease, type HeldAmount } from '../../accounts/settlement/held-amounts';
 import { creditor, postCredit, postCancellation } from '../../accounts/settlement/postings';
 import { defineSettlement } from '../../accounts/settlement/trade-day';
@@ -30,7 +30,7 @@ export const campaignSettlementProcess = defineSettlement<CampaignEvent>('campai
   CampaignEnded: ({ data, eventId }) => [...returnMoney(data), ...releaseCosts(data, `costs_${eventId}`)],
 });
 
-const campaignAction = (id: string) => ({ kind: 'campaign', id });
+const campaignAction = (id: string): ActionRef => ({ kind: 'campaign', id });
 
 type Cost = CampaignData<'CampaignCostApproved'>;
 type Ending = CampaignData<'CampaignEnded'>;

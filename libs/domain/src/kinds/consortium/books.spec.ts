@@ -144,7 +144,7 @@ describe('A member’s dispute of a company’s bill', () => {
     story.elects(officer).decides({ subject: 'DISMISS', personId: treasurer });
 
     const disputes = new Disputes(refinery);
-    const action = { kind: 'sharedAsset', id: refinery.id, part };
+    const action = { kind: 'sharedAsset', id: refinery.id, part } as const;
     const opened = disputes.opens({ enterpriseId: first, lineId: lineId!, action });
     expect([treasurer, officer].map((by) => disputes.adds(opened, by).refusal?.code)).toEqual([
       'NOT_PERMITTED',

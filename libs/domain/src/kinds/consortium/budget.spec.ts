@@ -84,7 +84,7 @@ describe('A consortium’s budget', () => {
     ['sharedAsset', 'asset', 'asset'],
     ['jointSale', 'sale', undefined],
     ['campaign', 'campaign', 'cost'],
-  ])(
+  ] as const)(
     'is used up by the bills of a %s, which can still be paid after the budget has expired',
     (kind, prefix, against) => {
       const story = withBudget(1_000);

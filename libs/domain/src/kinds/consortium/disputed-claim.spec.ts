@@ -16,7 +16,7 @@ function callGuarantee() {
   const guaranteeId = story.consortium.guarantees.keySeq().first()!;
   story.does(CallGuarantee, { guaranteeId, debt: etb(900), evidence: paper });
   const disputes = new Disputes(story);
-  const action = { kind: 'consortium', id: story.id, part: guaranteeId };
+  const action = { kind: 'consortium', id: story.id, part: guaranteeId } as const;
   let dispute: ReturnType<Disputes['opens']> | undefined;
   const steps = {
     pay: (amount: number) => story.pay(enterpriseId, amount * 100, { book: story.id }),

@@ -31,7 +31,7 @@ export const consortiumFacts: FactTable<ConsortiumState, ConsortiumEvent> = {
   /** Shares that come from a funding have no amount here. The funding's own events state that commitment. */
   SharesIssued: (_before, { data: { consortiumId, enterpriseId: enterprise, chargeId, amount } }) => {
     if (amount === undefined) return [];
-    const action = { kind, id: consortiumId };
+    const action = { kind, id: consortiumId } as const;
     return [{ fact: 'committed', enterprise, value: amount, binding: true, action, id: `${chargeId}/committed` }];
   },
   SharesCorrected: (

@@ -118,7 +118,7 @@ describe('A guarantee company', () => {
   it('pays the association 70 % of a member’s unpaid fee of 90,000 that it guaranteed', () => {
     const story = medina();
     story.world.tell(enterpriseStream(testAssociation, theCompany), memberAdmitted(theCompany));
-    const action = { kind: 'membership', id: 'fee_2026' };
+    const action = { kind: 'campaign', id: 'fee_2026' } as const;
     story.posts({ party: { kind: 'MEMBER', id: shoemaker }, itemId: 'charge_fee', action, amount: cfa(90_000) });
     const { supplierId: _, ...byTheAssociation } = guarantees(shoemaker, 90_000);
     story.decides(byTheAssociation);

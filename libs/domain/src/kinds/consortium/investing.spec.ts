@@ -143,7 +143,7 @@ describe('A purchase that a company opens', () => {
     const award = { offerId: purchase.offer(), reason: 'The only one.' };
     expect(purchase.tries(AwardDirectly, award).refusal?.code).toBe('NOT_APPROVED_BY_OWNER');
     expect(story.decides({ subject: 'AWARD', purchaseId: purchase.id, amount: etb(84_000) })).toEqual(['PASSED']);
-    const advanceFor = { kind: 'bulkPurchase', id: 'purchase_elsewhere' };
+    const advanceFor = { kind: 'bulkPurchase', id: 'purchase_elsewhere' } as const;
     expect(purchase.enter(memberId(1), 1, { book: story.id, advanceFor }).refusal?.field).toBe('advanceFor');
     purchase.does(AwardDirectly, award);
     purchase.does(ApproveAward, {}, committee);
@@ -176,7 +176,7 @@ describe('A purchase that a company opens', () => {
     approves(84_000);
     purchase.does(AwardDirectly, { offerId: purchase.offer(), reason: 'The only one.' });
     purchase.does(ApproveAward, {}, committee);
-    const advanceFor = { kind: 'bulkPurchase', id: purchase.id };
+    const advanceFor = { kind: 'bulkPurchase', id: purchase.id } as const;
     const advances = [84_001, 80_000, 4_001].map((birr) => pays(story, supplierId, birr, { advanceFor }).refusal?.code);
     expect(advances).toEqual(['NOT_APPROVED_BY_OWNER', undefined, 'NOT_APPROVED_BY_OWNER']);
     expect(pays(story, memberId(2), 4_001, { advanceFor }).refusal?.code).toBe('NOT_APPROVED_BY_OWNER');
@@ -194,7 +194,7 @@ describe('A purchase that a company opens', () => {
     const story = new ConsortiumStory().seats();
     const purchase = opened(story);
     story.decides({ subject: 'AWARD', purchaseId: purchase.id, amount: etb(84_000) });
-    const advanceFor = { kind: 'bulkPurchase', id: purchase.id };
+    const advanceFor = { kind: 'bulkPurchase', id: purchase.id } as const;
     const advances = [supplierId, memberId(2), supplierId].map((to) =>
       story.enter(to, 84_000_00, { direction: 'OUT', book: story.id, advanceFor }),
     );

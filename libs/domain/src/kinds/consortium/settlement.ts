@@ -1,4 +1,4 @@
-import { ifSet, negateMoney, orThrow, partId, type JsonObject, type Money } from '@jointly/kernel';
+import { ifSet, negateMoney, orThrow, partId, type ActionRef, type JsonObject, type Money } from '@jointly/kernel';
 import type { AccountEvent, Action, Party } from '../../accounts/events';
 import {
   creditor,
@@ -125,7 +125,7 @@ function reportUnpaidAmount({ action, itemId, open, lost: writtenOff = 0 }: Chan
 
 const kind = 'consortium';
 
-const consortiumAction = ({ consortiumId: id }: { readonly consortiumId: string }) => ({ kind, id });
+const consortiumAction = ({ consortiumId: id }: { readonly consortiumId: string }): ActionRef => ({ kind, id });
 
 /** The association can collect the founders' money. It then owes that to the consortium. */
 const inAssociationBook = { book: associationBook };

@@ -48,7 +48,7 @@ describe('The proceeds of a sale', () => {
     story.promises(1, 10);
     story.promises(2, 10);
     story.contracts();
-    const advanceFor = { kind: 'jointSale', id: story.id };
+    const advanceFor = { kind: 'jointSale', id: story.id } as const;
     story.pay(first, 30_00, { direction: 'OUT', advanceFor });
     const price = 2.6;
     const lotId = story.sends(story.delivers(1, 20), story.delivers(2, 20));

@@ -187,7 +187,7 @@ describe('Cancelling a joint sale', () => {
 
   it('turns a member’s advance into an ordinary debt', () => {
     const story = new SaleStory().contracts(500);
-    const advanceFor = { kind: 'jointSale', id: story.id };
+    const advanceFor = { kind: 'jointSale', id: story.id } as const;
     story.pay(first, 100_00, { direction: 'OUT', advanceFor });
     const corrects = story.delivers(1, 100);
     story.delivers(1, 0, { corrects });

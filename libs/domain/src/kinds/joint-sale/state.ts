@@ -6,6 +6,7 @@ import {
   enumSchema,
   money,
   orThrow,
+  type ActionRef,
   type EnterpriseId,
   type EventId,
   type Instant,
@@ -229,4 +230,4 @@ export interface DatedSharing extends Required<TradeDay> {
   readonly commission: number;
 }
 
-export const actionOf = ({ saleId: id }: Sale) => ({ kind: 'jointSale', id });
+export const actionOf = ({ saleId: id }: Sale): ActionRef => ({ kind: 'jointSale', id });

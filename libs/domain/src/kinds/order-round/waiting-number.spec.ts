@@ -39,7 +39,9 @@ describe('A waiting invoice whose number another round has taken', () => {
   });
 });
 
-it.each(['bulkPurchase', 'recordedAction'])('A waiting invoice is refused once a %s has taken its number', (kind) => {
+const otherKinds = ['bulkPurchase', 'recordedAction'] as const;
+
+it.each(otherKinds)('A waiting invoice is refused once a %s has taken its number', (kind) => {
   const story = new RoundStory().agreed([article('RICE', '6')]);
   story.opened().closedWith({ RICE: 5 }).ordered().received();
   const invoiceId = idIn(story.invoice({ number: 'May', freight: etb(30), total: etb(60) }), 'invoiceId');

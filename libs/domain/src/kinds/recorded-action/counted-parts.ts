@@ -9,7 +9,8 @@ import { listCountedParts } from './split/counting';
 /** What each kind of record is compared with: buying alone, selling to a trader, or hiring a machine. */
 const bases = { PURCHASE: 'STANDALONE', SALE: gatePrice, CAMPAIGN: 'STANDALONE', MACHINE: 'HIRE_RATE' };
 
-export const actionOf = ({ recordId: id }: Pick<RecordedAction, 'recordId'>) => ({ kind: 'recordedAction', id });
+export const actionOf = ({ recordId: id }: Pick<RecordedAction, 'recordId'>) =>
+  ({ kind: 'recordedAction', id }) as const;
 
 export const isCounted = (part: RecordPart | undefined): boolean => part !== undefined && part.answer !== 'OBJECTED';
 

@@ -2,7 +2,7 @@
 // compared with hiring elsewhere, and which invoice it is on. Each entry gets the asset before the event, the event,
 // and the asset after it. A fact is about one "part" of the asset: a booking, a run, or an issue or transfer of shares.
 import { xor } from 'es-toolkit';
-import { ifSet, type EnterpriseId, type Instant, type ResultFact } from '@jointly/kernel';
+import { ifSet, type ActionRef, type EnterpriseId, type Instant, type ResultFact } from '@jointly/kernel';
 import { tookPart, type ResultTable } from '../../framework/fact-table';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { RecordedSharedAssetEvent, SharedAssetEvent } from './events';
@@ -143,4 +143,4 @@ const tookNoPart = (asset: Asset, part: string, enterprise: EnterpriseId): Resul
   times: [],
 });
 
-const toActionPart = ({ assetId: id }: Asset, part: string) => ({ kind: 'sharedAsset', id, part });
+const toActionPart = ({ assetId: id }: Asset, part: string): ActionRef => ({ kind: 'sharedAsset', id, part });

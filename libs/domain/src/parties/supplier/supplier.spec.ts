@@ -46,7 +46,7 @@ describe('a supplier', () => {
   it('can’t be erased until its account is settled', () => {
     const story = new PurchaseStory();
     const party = { kind: 'SUPPLIER' as const, id: supplierId };
-    const action = { kind: 'fair', id: 'fair_1' };
+    const action = { kind: 'campaign', id: 'campaign_1' } as const;
     story.does(PostObligation, { party, itemId: 'invoice_1', action, amount: etb(-1000) }, systemActor);
     story.does(DeactivateSupplier, { supplierId });
     const code = () => story.tries(EraseEntry, { id: supplierId, reason: 'NO_LONGER_NEEDED' }).refusal?.code;

@@ -6,7 +6,7 @@ import { readSavedInYear, type Book, type SavingQueries } from './saved-in-year'
 
 const birr = (minor: number) => money(minor, 'ETB');
 const saving = (basis: string, day: string) => ({
-  action: { kind: 'bulkPurchase' },
+  action: { kind: 'bulkPurchase' } as const,
   basis,
   class: 'HARD',
   recordedAt: instant(day),
@@ -39,7 +39,7 @@ test.each([
   [3, 0],
   [4, -500],
 ])('A statement that was closed under version %d of the formula keeps its savings', async (resultsVersion, saved) => {
-  const action = { kind: 'sharedAsset', id: 'asset_1' };
+  const action = { kind: 'sharedAsset', id: 'asset_1' } as const;
   const wear = { fact: 'worn', action, id: 'wear_1', minor: 500, at: instant('2026-05-01'), isGranted: false } as const;
   const lines = (_scope: object, options: LineOptions) => Promise.resolve(linesOfFacts([wear], options));
   const years = {
@@ -58,7 +58,7 @@ test.each([
   [5, false],
 ])('Under version %d of the formula, a gain that only sellers have seen is hard: %s', (version, isHard) => {
   const place = {
-    action: { kind: 'jointSale', id: 'sale_1' },
+    action: { kind: 'jointSale', id: 'sale_1' } as const,
     enterprise: 'enterprise_1' as EnterpriseId,
     at: instant('2026-05-01'),
   };

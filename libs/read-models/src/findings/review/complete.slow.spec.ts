@@ -89,7 +89,7 @@ describe('In the audit review, money that goes out', () => {
 
   it('is flagged as having no bill if it is an advance that no invoice covers yet', async () => {
     const story = new PurchaseStory().order();
-    const advanceFor = { kind: 'bulkPurchase', id: story.id };
+    const advanceFor = { kind: 'bulkPurchase', id: story.id } as const;
     const stranger = newSupplier(story);
     story.pay(supplierId, 80_00, { advanceFor });
     const advanceId = idIn(story.pay(stranger, 811_00, { advanceFor }), 'itemId');
@@ -198,7 +198,7 @@ describe('In the audit review, value that is given up without a payment', () => 
     story.pay(member, 99_50);
     bills(story, member, 800_00, 10, 'second');
     story.pay(member, 20_00, { through: 'TAX' });
-    const action = { kind: 'orderRound', id: 'round_second' };
+    const action = { kind: 'orderRound', id: 'round_second' } as const;
     const reduction = { party, itemId: 'less', action, amount: etb(-700), undoes: 'second' };
     story.world.ask(domain.PostObligation, reduction, systemActor);
     expect(await linesOf(story)).toEqual([

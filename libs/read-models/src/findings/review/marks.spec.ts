@@ -35,7 +35,7 @@ describe('The warnings in the audit review', () => {
     const story = new Story();
     const { now: paidAt } = story.world;
     const bill = { party: { kind: 'MEMBER', id: memberId(1) }, itemId: 'bill_0' } as const;
-    const owed = { amount: etb(1_000), action: { kind: 'dues', id: 'batch_1' }, dueAt: daysAfter(paidAt, 30) };
+    const owed = { amount: etb(1_000), action: { kind: 'dues', id: 'batch_1' } as const, dueAt: daysAfter(paidAt, 30) };
     story.does(domain.PostObligation, { ...bill, ...owed }, systemActor);
     story.reverse(memberId(1), idIn(story.pay(memberId(1), 40_000), 'itemId'));
     story.does(domain.ReportPayment, { ...bill, amount: etb(1_000), paidAt, through: 'CASH' }, delegateOf(memberId(1)));

@@ -158,7 +158,7 @@ describe('In the audit review, a write-off', () => {
     const party = { kind: 'MEMBER', id: member } as const;
     const ids = Array.from({ length: count }, (_, place) => `bill_${place}`);
     for (const itemId of ids) {
-      const bill = { party, itemId, amount: etb(1_000), action: { kind: 'dues', id: 'batch_1' } };
+      const bill = { party, itemId, amount: etb(1_000), action: { kind: 'dues', id: 'batch_1' } as const };
       story.does(domain.PostObligation, { ...bill, dueAt: later(story.world.now, days(30)) }, systemActor);
     }
     wait(story, dayCount);

@@ -33,7 +33,7 @@ export const pocket: Law = {
 async function checkPlay(play: Play, figures: Figures): Promise<void> {
   const lines = await figures.results.lines();
   const records = listEvents(play.world, 'JointActionRecorded').map(({ data }) => ({
-    action: { kind: 'recordedAction', id: data.recordId },
+    action: { kind: 'recordedAction', id: data.recordId } as const,
   }));
   const actions = [...lines, ...records, ...listPostings(play.world)]
     .flatMap(({ action }) => action ?? [])

@@ -34,7 +34,7 @@ describe('Recording the quantities that were handed out to members', () => {
       story.bill();
       const disputes = new Disputes(story);
       const lineId = Object.keys(story.openOn(ana))[0]!;
-      const action = { kind: 'bulkPurchase', id: story.id };
+      const action = { kind: 'bulkPurchase', id: story.id } as const;
       disputes.decides(disputes.opens({ enterpriseId: ana, lineId, action }), { amount: etb(70) });
       const invoiced = () =>
         story

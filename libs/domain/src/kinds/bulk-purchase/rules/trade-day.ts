@@ -28,7 +28,7 @@ export function followArrival(purchase: Purchase, correctedId: string, corrected
     from: arrivedAt,
     to: deliveryId === correctedId ? correctedTime : arrivedAt,
   }));
-  const action = { kind: 'bulkPurchase', id };
+  const action = { kind: 'bulkPurchase', id } as const;
   const parties = [creditor(action), ...[...memberCosts.keys()].sort().map(memberParty)];
   const moves = [...allocations].map(([allocationId, { tradedAt }]) => ({
     parties,

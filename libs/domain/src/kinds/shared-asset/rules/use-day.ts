@@ -30,7 +30,7 @@ export function dateUse(asset: Asset, use: Booking, invoiceAt: Instant | undefin
   if (invoiceAt && endOfMonth) return { tradedAt: earliest(invoiceAt, endOfMonth) };
   if (!bill) return { tradedAt: returnedAt };
 
-  const action = { kind: 'sharedAsset', id: asset.assetId };
+  const action = { kind: 'sharedAsset', id: asset.assetId } as const;
   const parties = [...compact([enterpriseId, asset.owner.enterpriseId]).map(memberParty), creditor(action)];
   const sourceIds = [...(bill.earlierChargeIds ?? []), bill.chargeId];
   return { tradedAt: returnedAt, ...moveDays(action, [{ parties, sourceIds, from: bill.tradedAt, to: returnedAt }]) };

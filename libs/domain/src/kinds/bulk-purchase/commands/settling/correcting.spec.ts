@@ -100,7 +100,7 @@ describe('a bulk purchase', () => {
 
   it('deducts an advance from the supplier’s invoice, and the supplier owes back the rest at the closing', () => {
     const story = delivered();
-    const advanceFor = { kind: 'bulkPurchase', id: story.id };
+    const advanceFor = { kind: 'bulkPurchase', id: story.id } as const;
     const paid = idIn(story.pay(supplierId, 60_000_00, { advanceFor }), 'itemId');
     story.invoice([{ kind: 'GOODS', minor: 45_000_00 }]);
     expect(story.account(supplierId).items.get(paid)).toMatchObject({ open: 15_000_00, bound: true, dues: [] });
