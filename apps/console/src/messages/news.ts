@@ -2,6 +2,7 @@
 // what happened, such as `ARRIVED` or `INVOICE`, and selects its texts.
 // Each piece is also written with short names, as `brief`. A text message uses that if it has no room for `sentences`.
 import type { MessageContent, News } from '@jointly/console-contract';
+import { isIdOf } from '@jointly/kernel';
 import { shorten } from '@jointly/messages';
 import { findPathOfAction, getIdPrefix } from '../parts/joint-actions/folders';
 import { padToCurrencyDigits } from '../parts/money/amounts';
@@ -97,7 +98,7 @@ function withShortNames({ title, place, wording, repriced = [], goods = [], reco
 
 function writeNews({ t, format, linkAs }: MemberVisit, news: News) {
   const { subjectId, enterpriseId, title, at, dueAt, number = '', count = 1 } = news;
-  const isPurchaseOrRound = /^(purchase|round)_/.test(subjectId);
+  const isPurchaseOrRound = isIdOf(subjectId, 'bulkPurchase', 'orderRound');
   const became = news.became === 'GOES_AHEAD' && isPurchaseOrRound ? 'ORDERED' : news.became;
   // The id of a credit says whether it is a dividend or a refund.
   const kind = getIdPrefix(subjectId);

@@ -74,16 +74,16 @@ import { suggestedOrder } from './bulk-purchase/member/suggested';
 import { suggestedPromise } from './joint-sale/suggested';
 import { suggestedPledge } from '../parts/funding/suggested';
 
-/** The audit pages show a past joint action by its summary. Each key is the prefix of the ids of one kind. */
+/** The audit pages show a past joint action by its summary. */
 const audit = auditPages({
-  purchase: purchaseSummary,
-  round: roundSummary,
-  asset: assetSummary,
-  sale: saleSummary,
+  bulkPurchase: purchaseSummary,
+  orderRound: roundSummary,
+  sharedAsset: assetSummary,
+  jointSale: saleSummary,
   campaign: campaignSummary,
-  recorded: recordSummary,
+  recordedAction: recordSummary,
   consortium: consortiumSummary,
-  mark: markSummary,
+  qualityMark: markSummary,
 });
 
 const suggestedForms = {

@@ -1,7 +1,9 @@
 // The audit applies today's rules to every command in a log. Earlier releases allowed some things that today's rules
 // refuse. This file recognises those cases, so that the audit reports them as harmless and not as faults.
 import {
+  associationBook,
   associationStream,
+  bookOf,
   consortiumStream,
   enterpriseStream,
   holdsRole,
@@ -10,7 +12,7 @@ import {
   type EnterpriseState,
   type Round,
 } from '@jointly/domain';
-import { parseStreamId, type JsonObject, type RecordedEvent, type Refusal } from '@jointly/kernel';
+import { isIdOf, parseStreamId, type JsonObject, type RecordedEvent, type Refusal } from '@jointly/kernel';
 import type { History } from '../history';
 import type { LoggedCommand } from './rights/logged-command';
 
@@ -72,8 +74,8 @@ function isAboutConsortiumItself({ association, data, metadata }: RecordedEvent,
  * member's delegate or an officer of the association did it. Only the role is waived, and no other rule.
  */
 function helpedConsortiumFormerly(event: RecordedEvent, history: History): boolean {
-  // The id of a consortium's purchase or asset contains the consortium's id.
-  const isActionOfConsortium = /^(purchase|asset)_\w+_consortium_/.test(parseStreamId(event.stream).id);
+  const { id } = parseStreamId(event.stream);
+  const isActionOfConsortium = isIdOf(id, 'bulkPurchase', 'sharedAsset') && bookOf(id) !== associationBook;
   if (isActionOfConsortium) return wasDoneByDelegate(event, history);
   if (!isAboutConsortiumItself(event, history)) return false;
   return wasDoneByBookkeeper(event, history) || wasDoneByDelegate(event, history);

@@ -1,7 +1,7 @@
 // Derives from each event the facts that count for a period's savings, participation and kept commitments. Only the
 // streams that these facts follow from are folded.
 import { duesKind, translateToStoredFacts, translateToResultFacts } from '@jointly/domain';
-import { parseStreamId, type Fact, type RecordedEvent, type ResultFact } from '@jointly/kernel';
+import { kindOfCategory, parseStreamId, type Fact, type RecordedEvent, type ResultFact } from '@jointly/kernel';
 import type { ParsedEntry } from '../entry';
 import type { History } from '../history';
 import { carriedCategories } from './opening';
@@ -43,7 +43,7 @@ export function countEvent(
     const facts = translateToStoredFacts(emptyState, event, emptyState, timeZone).filter(isCounted);
     return { event, facts, results: translateToResultFacts(emptyState, event, emptyState) };
   }
-  if (category === 'consortium')
+  if (kindOfCategory(category) === 'consortium')
     return { event, facts: [], results: translateToResultFacts(emptyState, event, emptyState) };
   const affectsFigures = category === 'enterprise' || carriedCategories.has(category);
   if (!affectsFigures) return { event, facts: [], results: [] };

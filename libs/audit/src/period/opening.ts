@@ -2,7 +2,16 @@
 // period's figures can be recomputed. The reader of the export has to take these values as given.
 import { plainSnapshot, withoutGaps, type AccountEvent, type AccountState, type EntryLine } from '@jointly/domain';
 import type { ReliabilityState, ResultLine } from '@jointly/indicators';
-import type { Currency, Instant, JsonValue, RecordedEvent, ResultFact, StreamId, StreamState } from '@jointly/kernel';
+import {
+  listKindsWhere,
+  type Currency,
+  type Instant,
+  type JsonValue,
+  type RecordedEvent,
+  type ResultFact,
+  type StreamId,
+  type StreamState,
+} from '@jointly/kernel';
 import type { LateEvent } from '../exports/scope';
 
 export interface Opening {
@@ -46,10 +55,18 @@ export const openedStates = ({ streams }: Opening): StreamState[] =>
     return { ...opened, state: account?.status === 'OPEN' ? withoutGaps(account) : state };
   });
 
+const carriedKinds = listKindsWhere({
+  bulkPurchase: true,
+  orderRound: true,
+  sharedAsset: true,
+  consortium: false,
+  jointSale: true,
+  campaign: true,
+  recordedAction: true,
+});
+
 /** The categories of streams whose state the results follow from. */
-export const carriedCategories: ReadonlySet<string> = new Set(
-  'account bulkPurchase campaign funding jointSale orderRound recordedAction sharedAsset'.split(' '),
-);
+export const carriedCategories: ReadonlySet<string> = new Set(['account', 'funding', ...carriedKinds]);
 
 /** What an event posts to the association's own book. Items in the books of consortia name their `book`. */
 export function postedLines(event: RecordedEvent): readonly EntryLine[] {

@@ -12,7 +12,7 @@ import {
   type ResultLine,
   type TrustExplanation,
 } from '@jointly/indicators';
-import { instant, later, orThrow, type EnterpriseId, type Instant, type Money } from '@jointly/kernel';
+import { instant, isIdOf, later, orThrow, type EnterpriseId, type Instant, type Money } from '@jointly/kernel';
 import { isInPeriod } from '../period/figures';
 import type { Subject } from './facts';
 import type { Reading } from './reading';
@@ -145,7 +145,7 @@ export class Moment {
   /** Members take part in a consortium by voting, so a hidden ballot leaves their participation unknown. */
   private lacksVotes({ actionId }: Subject): boolean {
     const isVoteHidden = this.upTo >= (this.reading.firstHiddenVote ?? Infinity);
-    return isVoteHidden && (!actionId || actionId.startsWith('consortium_'));
+    return isVoteHidden && (!actionId || isIdOf(actionId, 'consortium'));
   }
 
   private readonly findObligations = once(() => this.reading.facts.findObligations(this.upTo, this.subject));

@@ -1,7 +1,15 @@
 // Rules about the roles of the association's officers, and about the offices of consortia that replace them.
 // A rule (also called a policy) returns a refusal, or undefined if the actor is allowed. A "book" is a set of accounts,
 // and `owner` is the consortium that owns the book of a command. `owner` is absent in the association's own book.
-import { systemActor, type Command, type StreamState, type PersonId, type Refusal } from '@jointly/kernel';
+import {
+  actionKinds,
+  idFieldOf,
+  systemActor,
+  type Command,
+  type StreamState,
+  type PersonId,
+  type Refusal,
+} from '@jointly/kernel';
 import {
   checkingRoles,
   doesWorkOf,
@@ -99,6 +107,8 @@ export function hasRoleOrOffice(
   return hasRole || hasOfficeFor({ association, owner }, { actor, now }, roles);
 }
 
+const actionIdFields = actionKinds.map(idFieldOf);
+
 /** The fields of a state or of a command's input that say which cluster and joint action it belongs to. */
 interface Located {
   readonly status?: string;
@@ -116,8 +126,7 @@ export function determinePlace(state: unknown, data: unknown): Place {
   if (isEnterprise) return [];
   const stateFields = (state ?? {}) as Located;
   if (stateFields.status !== 'ABSENT') {
-    const { clusterId, purchaseId, roundId, assetId, saleId, campaignId, consortiumId, recordId, action } = stateFields;
-    const ids = [clusterId, purchaseId, roundId, assetId, saleId, campaignId, consortiumId, recordId, action?.id];
+    const ids = [stateFields.clusterId, ...actionIdFields.map((field) => stateFields[field]), stateFields.action?.id];
     return ids.filter((id) => typeof id === 'string');
   }
   // Rules are also run before a form is filled in, to find out who may use it. `data` is then a proxy that throws when

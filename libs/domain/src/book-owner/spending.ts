@@ -2,7 +2,7 @@
 // Money is spent on a "purpose": a joint action, a loan, or an expense of the consortium itself.
 // Example: a meeting approved 500 for a purchase, the statutes let officers spend 100 alone, and 300 are left of the
 // budget. The officers may spend 500 + 300 = 800 on that purchase.
-import { money, type Money } from '@jointly/kernel';
+import { isIdOf, kindOfId, money, type ActionKind, type Money } from '@jointly/kernel';
 import { requireExisting } from '../framework/existing';
 import { refusal } from '../framework/refusals';
 import { coveredByBudgets, leftOfBudget } from './budget';
@@ -46,7 +46,7 @@ export function mostToSpend(consortium: BookOwner, purposeId?: string): Money {
 }
 
 /** Whether the purpose is a loan to a member. All such loans have the consortium's own id as their purpose. */
-const isLoan = (purposeId = ''): boolean => purposeId.startsWith('consortium_');
+const isLoan = (purposeId = ''): boolean => isIdOf(purposeId, 'consortium');
 
 /**
  * Calculates in minor units what the statutes let officers spend alone. A loan must also keep the general limit, so a
@@ -63,17 +63,18 @@ function limitByStatutes(consortium: BookOwner, purposeId?: string): number {
   return Math.min(limitOfSubject, generalLimit);
 }
 
-/** The kind of decision that approves spending, by the prefix of the id of what the money is for. */
-const subjectsByPrefix: Readonly<Partial<Record<string, Subject>>> = {
-  purchase: 'AWARD',
-  round: 'AWARD',
-  sale: 'APPROVE_COSTS',
+/** The kind of decision that approves spending, by the kind of joint action that the money is for. */
+const subjectsByKind: Readonly<Record<ActionKind, Subject>> = {
+  bulkPurchase: 'AWARD',
+  orderRound: 'AWARD',
+  jointSale: 'APPROVE_COSTS',
   campaign: 'APPROVE_COSTS',
-  asset: 'INVEST',
+  sharedAsset: 'INVEST',
   consortium: 'INVEST',
+  recordedAction: 'SPEND',
 };
 
 function findDecisionSubject(purposeId = ''): Subject {
-  const [prefix = ''] = purposeId.split('_', 1);
-  return subjectsByPrefix[prefix] ?? 'SPEND';
+  const kind = kindOfId(purposeId);
+  return kind ? subjectsByKind[kind] : 'SPEND';
 }

@@ -1,6 +1,6 @@
 // Lists what a proposal changes, from the event that opened it and the declaration of its kind.
 import type { TObject } from '@sinclair/typebox';
-import { orThrow, parseStreamId, type Instant, type JsonObject, type RecordedEvent } from '@jointly/kernel';
+import { isIdOf, orThrow, parseStreamId, type Instant, type JsonObject, type RecordedEvent } from '@jointly/kernel';
 import { listChanges, type FieldChange, type Schemas, type Values } from '../framework/changes';
 import { lookUp } from '../framework/proposals';
 import { allCommands, allEvents, allProposals } from './catalogue';
@@ -17,7 +17,8 @@ const recordingFields = [
 ];
 
 /** Ids of parties are listed as changes, with their names, even if the proposal is about that party. */
-const isShownByName = (id: string): boolean => /^(person|enterprise|supplier|cluster|network|consortium)_/.test(id);
+const isShownByName = (id: string): boolean =>
+  /^(person|enterprise|supplier|cluster|network)_/.test(id) || isIdOf(id, 'consortium');
 
 /** The present situation of a proposal that still waits. The old values are read from it. */
 interface Present {

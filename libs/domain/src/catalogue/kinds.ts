@@ -24,8 +24,8 @@ import { dismissalKind } from '../dismissals';
 import { partnerKind } from '../kinds/recorded-action/split/partners';
 
 /**
- * Every kind of joint action, and what several kinds share, such as accounts. All lists of kinds are made from this
- * one.
+ * Every kind of joint action, and what several kinds share, such as accounts. The catalogue collects their aggregates,
+ * events, refusals, facts, proposals and processes from this list. The kinds' names are in the kernel's `actionKindTable`.
  */
 export const kinds = [
   bulkPurchaseKind,

@@ -1,7 +1,15 @@
 // A command's `lookups` function names the other streams that must be loaded before the command is decided. This file
 // has the usual ones. Each returns stream ids under keys such as `association` or `enterprise`, and the command's rules
 // get the loaded states under the same keys.
-import { optional, type AssociationId, type EnterpriseId, type PersonId, type Command } from '@jointly/kernel';
+import {
+  idFieldOf,
+  listKindsWhere,
+  optional,
+  type AssociationId,
+  type EnterpriseId,
+  type PersonId,
+  type Command,
+} from '@jointly/kernel';
 import { idSchema } from './schemas';
 import {
   associationStream,
@@ -24,20 +32,22 @@ export interface ByEnterprise {
   readonly enterpriseId: EnterpriseId;
 }
 
+/** The kinds that can be in a consortium's book. */
+const ownedKinds = listKindsWhere({
+  bulkPurchase: true,
+  sharedAsset: true,
+  jointSale: true,
+  campaign: true,
+  orderRound: true,
+  consortium: false,
+  recordedAction: false,
+});
+
 /**
  * A book is a set of accounts: the association's or a consortium's. The ids in these fields say which book a command
  * belongs to. The first field that is given counts.
  */
-const ownedIdFields = [
-  'purchaseId',
-  'assetId',
-  'saleId',
-  'campaignId',
-  'roundId',
-  'agreementId',
-  'priceListId',
-  'actionId',
-] as const;
+const ownedIdFields = [...ownedKinds.map(idFieldOf), 'agreementId', 'priceListId', 'actionId'] as const;
 
 /** The fields by which a command names a joint action or a book. */
 interface NamesBook extends Partial<Record<(typeof ownedIdFields)[number], string>> {

@@ -9,6 +9,7 @@ import {
   Decimal,
   described,
   enumSchema,
+  listKindsWhere,
   money,
   moneySchema,
   optional,
@@ -31,7 +32,15 @@ import {
 import { roundedProduct } from '../framework/decimal-texts';
 
 /** The categories of the streams whose events can bill members. */
-export const billingCategories = ['bulkPurchase', 'orderRound', 'sharedAsset'];
+export const billingCategories: readonly string[] = listKindsWhere({
+  bulkPurchase: true,
+  orderRound: true,
+  sharedAsset: true,
+  consortium: false,
+  jointSale: false,
+  campaign: false,
+  recordedAction: false,
+});
 
 const decimalText = Type.String({ title: 'Decimal', pattern: '^-?\\d{1,13}(\\.\\d{1,6})?$' });
 

@@ -2,7 +2,10 @@
 // and its input in `said`.
 import { pick } from 'es-toolkit';
 import {
+  actionKinds,
+  idFieldOf,
   ifSet,
+  kindOfCategory,
   parseStreamId,
   type EnterpriseId,
   type EventOf,
@@ -18,19 +21,10 @@ import { actionOfEdit } from './entry/binding-texts';
 type ProposedChange = Extract<ChangeEvent, { type: 'ChangeProposed' }>['data'];
 type RecordedPaper = Omit<EventOf<typeof WordRecorded>['data'], 'evidence'>;
 
+const kindsNamedByInput = actionKinds.filter((kind) => kind !== 'recordedAction');
+
 /** The fields that are copied from the command's input to the proposal, to say what the proposal is about. */
-const subjectFields = [
-  'assetId',
-  'campaignId',
-  'consortiumId',
-  'enterpriseId',
-  'markId',
-  'networkId',
-  'personId',
-  'purchaseId',
-  'roundId',
-  'saleId',
-];
+const subjectFields = [...kindsNamedByInput.map(idFieldOf), 'enterpriseId', 'markId', 'networkId', 'personId'].sort();
 
 /** Describes a command that waits because it takes two people, or because it favours its sender's firm. */
 export function describeProposedChange(
@@ -52,7 +46,7 @@ export function describeProposedChange(
     ...(pick(input, subjectFields) as object),
     ...ifSet({ subjectId, enterpriseId: party?.id }),
     // The input of a new record does not name it yet.
-    ...(category === 'recordedAction' && { recordedActionId: streamId }),
+    ...(kindOfCategory(category) === 'recordedAction' && { recordedActionId: streamId }),
     ...actionOfEdit(input),
     ...(command === 'CorrectCluster' && asNamedId(input['actionId'] as string)),
     terms: toTerms({ command }),

@@ -1,7 +1,9 @@
 // Which kinds of joint action can raise money from members, and when.
 import {
+  isIdOf,
   orThrow,
   streamId,
+  type ActionKind,
   type AssociationId,
   type EnterpriseId,
   type StreamId,
@@ -10,10 +12,16 @@ import {
 import type { Map } from 'immutable';
 import { associationBook, bookOf } from '../framework/streams';
 
+type NeverFunded = 'bulkPurchase' | 'orderRound' | 'jointSale' | 'recordedAction';
+
 /**
  * The kinds of joint action that can be funded and can share a surplus, with the statuses in which they can be funded.
  */
-const fundableStatusesByKind = { sharedAsset: ['SHARED'], consortium: ['FOUNDED'], campaign: ['UNDERWAY'] } as const;
+const fundableStatusesByKind = {
+  sharedAsset: ['SHARED'],
+  consortium: ['FOUNDED'],
+  campaign: ['UNDERWAY'],
+} as const satisfies Record<Exclude<ActionKind, NeverFunded>, readonly string[]>;
 type Kind = keyof typeof fundableStatusesByKind;
 const kinds = Object.keys(fundableStatusesByKind) as Kind[];
 
@@ -46,7 +54,7 @@ export function canBeFunded(known: ActionsLookups): boolean {
  * consortium and its assets. Its campaigns need no motion, since pledges for them are voluntary and buy no shares.
  */
 export const isFundedByMotion = (actionId: string): boolean =>
-  bookOf(actionId) !== associationBook && !actionId.startsWith('campaign_');
+  bookOf(actionId) !== associationBook && !isIdOf(actionId, 'campaign');
 
 /** The joint action in the form that events use. */
 export function requireActionReference(known: ActionsLookups, id: string) {

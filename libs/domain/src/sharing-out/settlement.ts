@@ -1,4 +1,4 @@
-import { orThrow, parseStreamId, partId, type RecordedEvent } from '@jointly/kernel';
+import { orThrow, parseStreamId, partId, type ActionKind, type RecordedEvent } from '@jointly/kernel';
 import type { AccountEvent, Posting } from '../accounts/events';
 import { defineProcessManager, type Reaction } from '../framework/process-manager';
 import { postCredit, memberParty, postTransfer } from '../accounts/settlement/postings';
@@ -8,18 +8,15 @@ import type { SharingOutEvent } from './events';
  * The events that end a joint action. They are handled by the same process that counts money, so that no earlier
  * advance is missed.
  */
-const endingEventTypes = [
-  'PurchaseFailed',
-  'BulkPurchaseCancelled',
-  'BulkPurchaseClosed',
-  'OrderRoundFailed',
-  'OrderRoundCancelled',
-  'RoundBillingFinished',
-  'JointSaleCancelled',
-  'SaleGainVerified',
-  'CampaignEnded',
-  'AssetRetired',
-];
+const endingEventTypes: Readonly<Record<ActionKind, readonly string[]>> = {
+  bulkPurchase: ['PurchaseFailed', 'BulkPurchaseCancelled', 'BulkPurchaseClosed'],
+  orderRound: ['OrderRoundFailed', 'OrderRoundCancelled', 'RoundBillingFinished'],
+  jointSale: ['JointSaleCancelled', 'SaleGainVerified'],
+  campaign: ['CampaignEnded'],
+  sharedAsset: ['AssetRetired'],
+  consortium: [],
+  recordedAction: [],
+};
 
 /**
  * Reacts to the end of a joint action. `ReleaseAdvances` finds the parties that have advances left, and records
@@ -42,7 +39,11 @@ type SaleSettled = { readonly type: 'SaleSettlementRecorded'; readonly data: { r
 export const sharingOutProcess = defineProcessManager<SharingOutEvent | AccountEvent | SaleSettled>(
   'sharing-out',
   {
-    ...Object.fromEntries(endingEventTypes.map((type) => [type, releaseAdvances])),
+    ...Object.fromEntries(
+      Object.values(endingEventTypes)
+        .flat()
+        .map((type) => [type, releaseAdvances]),
+    ),
     SaleSettlementRecorded: (event) => (event.data.closesSale ? releaseAdvances(event) : []),
     AdvancesReleased: ({ data: { action, parties } }) =>
       parties.map((party) => ({ type: 'FreeAdvances', data: { party, action } })),

@@ -1,7 +1,17 @@
 // Adds result lines up to the rows that the API shows: in all, and by month, kind, joint action or member.
 // A result line holds what counts for one member in one joint action at one time, such as a saving.
-import { camelCase, orderBy, uniq } from 'es-toolkit';
-import { addTo, groupBy, money, type ActionRef, type Currency, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { orderBy, uniq } from 'es-toolkit';
+import {
+  actionKinds,
+  actionKindTable,
+  addTo,
+  groupBy,
+  money,
+  type ActionRef,
+  type Currency,
+  type EnterpriseId,
+  type Instant,
+} from '@jointly/kernel';
 import type { Period } from '../participation/membership';
 import type { SavingChange } from '../savings/period-savings';
 import { isRecorded } from '../scope';
@@ -23,7 +33,9 @@ const kindsOfRecords: Readonly<Record<string, JointActionKind>> = {
   machine: 'SHARED_ASSET',
 };
 
-const kindsByCategory = new Map(kinds.map((kind) => [camelCase(kind), kind]));
+const kindsByCategory = new Map<string, JointActionKind | null>(
+  actionKinds.map((kind) => [kind, actionKindTable[kind].enumValue]),
+);
 
 export const collectParticipants = (lines: readonly ResultLine[]): Set<EnterpriseId> =>
   new ResultSums().add(lines).participants;

@@ -1,4 +1,5 @@
-import { actionKinds, actionKindTable, isIdOf, kindOfId } from './action-kinds';
+import type { ActionRef } from '../events/fact';
+import { actionKinds, actionKindTable, isIdOf, kindOfCategory, kindOfId, listKindsWhere } from './action-kinds';
 
 describe('The kind of an id', () => {
   it.each(actionKinds)('An id with the prefix of %s is of that kind', (kind) => {
@@ -19,5 +20,24 @@ describe('The kind of an id', () => {
     expect(isIdOf('round_1', 'bulkPurchase', 'jointSale')).toBe(false);
     expect(isIdOf(null, ...actionKinds)).toBe(false);
     expect(isIdOf(undefined, ...actionKinds)).toBe(false);
+  });
+});
+
+it('Only the streams of joint actions have a kind', () => {
+  expect(['jointSale', 'funding', 'constructor'].map(kindOfCategory)).toEqual(['jointSale', undefined, undefined]);
+});
+
+describe('The compiler', () => {
+  it('refuses a misspelt kind', () => {
+    // @ts-expect-error -- the kind is called jointSale
+    const isSale = ({ kind }: ActionRef) => kind === 'jointSales';
+    expect(isSale({ kind: 'jointSale', id: 'sale_1' })).toBe(false);
+    // @ts-expect-error -- this is the prefix, not the kind
+    expect(isIdOf('sale_1', 'sale')).toBe(false);
+  });
+
+  it('refuses a list that leaves a kind undecided', () => {
+    // @ts-expect-error -- the other kinds are missing
+    expect(listKindsWhere({ jointSale: true, campaign: false })).toEqual(['jointSale']);
   });
 });

@@ -3,7 +3,7 @@
 // accounts. A case names its ratio in `of`, and says in `counts` whether it went well.
 import { endOfDueDay } from '@jointly/domain';
 import type { Observed, Period } from '@jointly/indicators';
-import { daysAfter, daysBefore, idsOf, latest, type Instant } from '@jointly/kernel';
+import { actionKindTable, daysAfter, daysBefore, idsOf, latest, type Instant } from '@jointly/kernel';
 import { wholeAssociation } from '@jointly/projections';
 import { sql } from 'kysely';
 import { parseFields, selectFields } from '../some-fields';
@@ -106,7 +106,7 @@ export class PromptnessQueries {
       .from('items', { kind: ['CHARGE', 'CREDIT', 'INVOICE'] })
       .select(itemField<string>('id').as('id'))
       .where('lastAt', '>=', daysBefore(from, daysToPay))
-      .where(sql<boolean>`${itemField('actionId')} GLOB 'recorded_*'`)
+      .where(sql<boolean>`${itemField('actionId')} GLOB ${sql.lit(`${actionKindTable.recordedAction.prefix}_*`)}`)
       .execute();
     return new Set(idsOf(rows));
   }

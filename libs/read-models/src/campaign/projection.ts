@@ -9,7 +9,7 @@ import {
   type CampaignEvent,
   type FundingEvent,
 } from '@jointly/domain';
-import { parseStreamId } from '@jointly/kernel';
+import { isIdOf, parseStreamId } from '@jointly/kernel';
 import {
   defineProjection,
   withChange,
@@ -164,7 +164,7 @@ export const campaigns = defineProjection({
 /** Changes a campaign, and derives its phase again. */
 function updateCampaign(campaigns: Documents<CampaignDocument>, actionId: string, change: Change<CampaignDocument>) {
   // Fundings and accounts also have events about joint actions of other kinds.
-  if (!actionId.startsWith('campaign_')) return;
+  if (!isIdOf(actionId, 'campaign')) return;
   campaigns.update(actionId, (storedCampaign) => {
     const changedCampaign = withChange(storedCampaign, change);
     return { ...changedCampaign, phase: derivePhase(changedCampaign) };

@@ -7,7 +7,7 @@ import {
   type BulkPurchaseState,
   type FindingEvent,
 } from '@jointly/domain';
-import { parseStreamId } from '@jointly/kernel';
+import { kindOfCategory, parseStreamId } from '@jointly/kernel';
 import { defineProjection, type Recorded, type StreamStates } from '@jointly/projections';
 import { dataWithSealPlaces } from '../documents';
 import { hasId } from './documents';
@@ -39,14 +39,15 @@ export const findings = defineProjection({
   tables,
   fold(event: Recorded, tables, states: StreamStates) {
     const { category } = parseStreamId(event.stream);
+    const kind = kindOfCategory(category);
     // The casts are safe: each function gets the events of its category, or checks the event's type itself.
     if (category === 'association') observeRules(event, tables, states as StreamStates<AssociationState>);
-    if (category === 'bulkPurchase') observePurchase(event as never, tables, states as StreamStates<BulkPurchaseState>);
-    if (category === 'orderRound' || category === 'priceList') observeRound(event as never, tables);
-    if (category === 'recordedAction') observeRecord(event as never, tables);
+    if (kind === 'bulkPurchase') observePurchase(event as never, tables, states as StreamStates<BulkPurchaseState>);
+    if (kind === 'orderRound' || category === 'priceList') observeRound(event as never, tables);
+    if (kind === 'recordedAction') observeRecord(event as never, tables);
     if (category === 'financialYears') observeClosing(event, tables);
     if (category === 'account') observePayment(event as never, tables);
-    if (category === 'sharedAsset') observeMeter(event as never, tables);
+    if (kind === 'sharedAsset') observeMeter(event as never, tables);
     if (category === 'finding') addNote(event as Recorded<FindingEvent>, tables);
     observeChanges(event as never, tables);
     observeRelief(event as never, tables);

@@ -1,7 +1,7 @@
 // Sorts events into the few kinds by which people filter a history.
 import type { Static } from '@sinclair/typebox';
 import { kinds } from '@jointly/domain';
-import { enumSchema, parseStreamId, type RecordedEvent, type StreamId } from '@jointly/kernel';
+import { enumSchema, kindOfCategory, parseStreamId, type RecordedEvent, type StreamId } from '@jointly/kernel';
 
 export const eventTopicSchema = enumSchema('EventTopic', 'The kind of an event, by the stream that it is in.', {
   BUYING: 'Purchases, order rounds, supply agreements, price lists and members’ suggestions.',
@@ -45,7 +45,7 @@ const topicByRecordedKind: Readonly<Record<string, EventTopic>> = {
 
 export function topicOf(stream: StreamId): EventTopic {
   const category = stream.slice(0, stream.indexOf('-'));
-  if (category === 'recordedAction')
+  if (kindOfCategory(category) === 'recordedAction')
     return topicByRecordedKind[parseStreamId(stream).id.split('_')[1] ?? ''] ?? 'OTHER';
   return topicByCategory.get(category) ?? 'OTHER';
 }

@@ -7,6 +7,7 @@ import {
   type PriceListEvent,
   type RoundEvent,
 } from '@jointly/domain';
+import { isIdOf } from '@jointly/kernel';
 import { defineProjection, type Recorded } from '@jointly/projections';
 import { applyFold, type FoldsInto } from '../documents';
 import { agreementFolds } from './agreement-folds';
@@ -20,7 +21,7 @@ const folds: FoldsInto<RoundTables, Event> = {
   ...roundFolds,
   // Both agreements and rounds have a code to edit.
   TextEdited: (event, tables) =>
-    (event.data.subjectId.startsWith('round_') ? roundFolds : agreementFolds).TextEdited(event, tables),
+    (isIdOf(event.data.subjectId, 'orderRound') ? roundFolds : agreementFolds).TextEdited(event, tables),
 };
 
 /** The read model of price lists, supply agreements and order rounds. */

@@ -21,7 +21,7 @@ import {
   type RecordedActionEvent,
   type RecordInput,
 } from '@jointly/domain';
-import { ifSet, orThrow, parseStreamId, sumMoney } from '@jointly/kernel';
+import { ifSet, isIdOf, orThrow, parseStreamId, sumMoney } from '@jointly/kernel';
 import { defineProjection, type Documents, type Recorded, type RecordedOfType } from '@jointly/projections';
 import { dataWithSealPlaces, listed, withChangesWhere, withSealPlaces } from '../documents';
 import { listOpenItemChanges } from '../open-items';
@@ -192,7 +192,7 @@ function afterEvent(record: Document, event: Recorded<Event>): Document {
 
 function noteOpenItems(event: Recorded<AccountEvent>, records: Documents<Document>): void {
   for (const { actionId, change } of listOpenItemChanges(event))
-    if (actionId.startsWith('recorded_')) records.update(actionId, change);
+    if (isIdOf(actionId, 'recordedAction')) records.update(actionId, change);
 }
 
 const isOfAccount = (event: Recorded<Event | AccountEvent>): event is Recorded<AccountEvent> =>

@@ -18,7 +18,7 @@ import {
   type RecordedActionEvent,
   type RoundEvent,
 } from '@jointly/domain';
-import { ifSet, parseStreamId } from '@jointly/kernel';
+import { ifSet, listKindsWhere, parseStreamId } from '@jointly/kernel';
 import { defineProjection, documents, type Recorded, type RecordedOfType, type Writers } from '@jointly/projections';
 import { toNumberKey } from './invoice-numbers';
 import { foldOpeningInvoices, openingInvoices } from './opening-invoices';
@@ -213,10 +213,20 @@ const folds: { readonly [Type in Event['type']]?: (event: EventOf<Type>, writer:
   CampaignCostVoided: ({ data }, writer) => writer.remove(data.costId),
 };
 
+const foldedKinds = listKindsWhere({
+  recordedAction: true,
+  bulkPurchase: true,
+  orderRound: true,
+  jointSale: true,
+  campaign: true,
+  sharedAsset: false,
+  consortium: false,
+});
+
 export const trades = defineProjection({
   name: 'trades',
   foldVersion: 5,
-  categories: ['recordedAction', 'bulkPurchase', 'orderRound', 'jointSale', 'campaign', batchCategory],
+  categories: [...foldedKinds, batchCategory],
   tables,
   fold(event: Recorded<Event>, writers) {
     if (event.type === 'BatchApproved' || event.type === 'BatchReversed') foldOpeningInvoices(event, writers);

@@ -3,7 +3,7 @@
 // person may see is called "open", and any other is "closed".
 import { mapAsync } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
-import { latest, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { isIdOf, latest, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { facts, listConcerned, recordedActions, type EnterpriseDocument } from '@jointly/read-models';
 import type { Connection } from '../graphql/types/connection';
 import { forbidden } from '../http/fault';
@@ -98,7 +98,7 @@ export function limitOfFormer(
   const opensAction = async (document: object): Promise<boolean> => {
     const id = findActionId(viewer, document);
     if (!id) return true;
-    if (id.startsWith('recorded_') && (await isInRecord(ownEnterprises, id, models))) return true;
+    if (isIdOf(id, 'recordedAction') && (await isInRecord(ownEnterprises, id, models))) return true;
     const bindingActions = await viewer.once(facts, 'bound', loadBindingActions);
     return bindingActions.has(id) || (await viewer.within(id)).isAuditing;
   };

@@ -2,7 +2,7 @@
 // named joint actions, or both. Each access under a permit, called a "look", is recorded in the log.
 import type { VisibleScope } from '@jointly/audit';
 import { associationBook, bookOf, isWithin, titledStream } from '@jointly/domain';
-import { getOrAdd, parseStreamId, readLeafBody, type AssociationId, type StreamId } from '@jointly/kernel';
+import { getOrAdd, isIdOf, parseStreamId, readLeafBody, type AssociationId, type StreamId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import { loadRecordedAction } from '../queries/states';
 import { sendLook } from './inspect';
@@ -32,7 +32,7 @@ export async function isOpenedBy(scope: VisibleScope, id: string, models: ReadMo
   const firstAndLastEvent = (stream && log.endsOf(stream)) ?? [];
   const [firstEventAt, lastEventAt] = firstAndLastEvent.map((body) => readLeafBody(body).recordedAt);
   if (!firstEventAt || !lastEventAt) return false;
-  if (id.startsWith('recorded_') && (await countsInPeriod(id, scope, models))) return true;
+  if (isIdOf(id, 'recordedAction') && (await countsInPeriod(id, scope, models))) return true;
   const { start, end } = scope;
   const beganAfterPeriod = end && end <= firstEventAt;
   if (beganAfterPeriod) return false;

@@ -1,6 +1,7 @@
 // Decides how an audit permit or a firm of their own changes what a person sees in one joint action or book.
 import { checkingRoles } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
+import { isIdOf, listKindsWhere } from '@jointly/kernel';
 import { exposesMember, isTrade, listBilledMembers, listTradingMembers } from './small-groups';
 
 /**
@@ -11,8 +12,18 @@ import { exposesMember, isTrade, listBilledMembers, listTradingMembers } from '.
  */
 export type Sight = 'BY_ROLE' | 'NO_TOTALS' | 'AUDIT' | 'AUDIT_OF_PERIOD';
 
+const lastingKinds = listKindsWhere({
+  bulkPurchase: false,
+  orderRound: false,
+  sharedAsset: true,
+  consortium: true,
+  jointSale: false,
+  campaign: false,
+  recordedAction: false,
+});
+
 /** Whether this is the id of something that goes on for years: a shared asset, a consortium or a quality mark. */
-export const isLasting = (id: string): boolean => /^(asset|consortium|mark)_/.test(id);
+export const isLasting = (id: string): boolean => isIdOf(id, ...lastingKinds) || id.startsWith('mark_');
 
 interface Officer {
   readonly seesTotals: boolean;

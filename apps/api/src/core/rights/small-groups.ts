@@ -3,6 +3,7 @@
 import { uniq } from 'es-toolkit';
 import type { ResultLine } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
+import { actionKinds, actionKindTable, isIdOf } from '@jointly/kernel';
 import { facts } from '@jointly/read-models';
 import { requireLatest } from '../queries/stopped-models';
 
@@ -20,8 +21,10 @@ export const isLargeGroup = (members: readonly string[], own: readonly string[])
 export const exposesMember = (members: readonly string[], own: readonly string[]): boolean =>
   members.some((member) => !own.includes(member)) && !isLargeGroup(uniq(members), own);
 
+const tradeKinds = actionKinds.filter((kind) => actionKindTable[kind].isTrade);
+
 /** Whether this is the id of a joint action in which members buy, sell or use something. */
-export const isTrade = (id: string): boolean => /^(purchase|round|sale|asset|campaign|recorded)_/.test(id);
+export const isTrade = (id: string): boolean => isIdOf(id, ...tradeKinds);
 
 /** The members that have a bill or proceeds in these lines. */
 export const listBilledIn = (lines: readonly ResultLine[]): string[] =>

@@ -22,7 +22,14 @@ import {
   reliability,
   reliabilityRules,
 } from '@jointly/indicators';
-import { orThrow, parseStreamId, type EnterpriseId, type Instant, type StreamId } from '@jointly/kernel';
+import {
+  kindOfCategory,
+  orThrow,
+  parseStreamId,
+  type EnterpriseId,
+  type Instant,
+  type StreamId,
+} from '@jointly/kernel';
 import {
   buildBalanceSheet,
   PastFigures,
@@ -85,7 +92,7 @@ export function actionFromStream(stream: StreamId, log: VisibleLog): Replayed {
     const withoutId = omitBy(state as Record<string, unknown>, (value) => value === id);
     const { status, ...fields } = withoutId;
     if (status === 'ABSENT') return {};
-    return category === 'bulkPurchase'
+    return kindOfCategory(category) === 'bulkPurchase'
       ? { phase: derivePurchasePhase(state as BulkPurchaseState), ...fields }
       : withoutId;
   };

@@ -2,14 +2,14 @@
 import { mapAsync, sumBy, uniq } from 'es-toolkit';
 import { groupOfAccount, type AccountGroup } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { groupBy, money } from '@jointly/kernel';
+import { groupBy, isIdOf, money } from '@jointly/kernel';
 import { wholeList, type AnnualStatement } from '@jointly/read-models';
 import { exposesMember, isTrade, listTradingMembers } from '../../core/rights/small-groups';
 
 /** Whether one of these joint actions has so few members that its total exposes another enterprise than `own`. */
 export async function hasSmallAction(ids: readonly string[], own: readonly string[], models: ReadModels) {
   // What a machine or a fair costs is the consortium's own expense, and no member's bill.
-  const tradeIds = uniq(ids).filter((id) => isTrade(id) && !/^(asset|campaign)_/.test(id));
+  const tradeIds = uniq(ids).filter((id) => isTrade(id) && !isIdOf(id, 'sharedAsset', 'campaign'));
   const groups = await mapAsync(tradeIds, (id) => listTradingMembers(id, models));
   return groups.some((members) => exposesMember(members, own));
 }

@@ -12,7 +12,16 @@ import {
 import type { Acquisition } from '@jointly/domain';
 import type { ResultLine } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
-import { Decimal, described, groupBy, money, moneySchema, optional, type EnterpriseId } from '@jointly/kernel';
+import {
+  Decimal,
+  described,
+  groupBy,
+  money,
+  moneySchema,
+  optional,
+  type ActionKind,
+  type EnterpriseId,
+} from '@jointly/kernel';
 import { consortia, defineDocument, directory, enterpriseShape, facts, fundings } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
@@ -107,7 +116,9 @@ const appraiseAsset = async (holder: Holder, models: ReadModels): Promise<Apprai
   value: await valueInAsset(holder, models),
 });
 
-const appraisersByKind = { sharedAsset: appraiseAsset, consortium: appraiseShares };
+const appraisersByKind = { sharedAsset: appraiseAsset, consortium: appraiseShares } satisfies Partial<
+  Record<ActionKind, unknown>
+>;
 
 async function listStakes(enterprise: EnterpriseId, models: ReadModels): Promise<Static<typeof stakeShape>[]> {
   const { currency } = await requireAssociation(models);

@@ -4,7 +4,7 @@ import { Type } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import { isUnpaid, recordShape, type MemberRecord } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
-import { described, money, moneySchema, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { described, isIdOf, money, moneySchema, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { accounts, defineDocument, enterpriseShape, facts, standingAt, type ItemDocument } from '@jointly/read-models';
 import type { Identified } from '../../core/entities/entity-registry';
 import { defineField } from '../../core/fields/define-field';
@@ -36,7 +36,7 @@ export const unpaidBills = defineField(enterpriseShape, 'unpaidBills', {
 /** Lists a member's unpaid bills. That of a recorded action is listed only if its reliability counts it as unpaid. */
 async function listUnpaidBills(enterprise: EnterpriseId, now: Instant, models: ReadModels) {
   const bills = await models.accounts.unpaidBills(enterprise, now);
-  const isOfRecord = ({ actionId }: ItemDocument) => actionId?.startsWith('recorded_');
+  const isOfRecord = ({ actionId }: ItemDocument) => isIdOf(actionId, 'recordedAction');
   if (!bills.some(isOfRecord)) return bills;
   const { [enterprise]: obligations = {} } = await models.indicators.state('reliability', { enterprise });
   const isCounted = (id: string) => obligations[id] && isUnpaid(obligations[id], now);

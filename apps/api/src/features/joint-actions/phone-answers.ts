@@ -9,7 +9,7 @@ import {
   WithdrawFromPurchaseByPhone,
   WithdrawPledgeByPhone,
 } from '@jointly/domain';
-import { enumSchema, type AnyCommandDefinition, type JsonObject } from '@jointly/kernel';
+import { enumSchema, isIdOf, type ActionKind, type AnyCommandDefinition, type JsonObject } from '@jointly/kernel';
 
 export const answerKindSchema = enumSchema('PhoneOrderKind', 'What a member can answer by phone.', {
   BASKET: 'A basket in an order round.',
@@ -21,8 +21,7 @@ export const answerKindSchema = enumSchema('PhoneOrderKind', 'What a member can 
 
 export interface AnswerKind {
   readonly kind: Static<typeof answerKindSchema>;
-  /** The ids of the joint actions that take it begin with one of these. */
-  readonly prefixes: readonly string[];
+  readonly takenBy: readonly ActionKind[];
   readonly idField: string;
   readonly command: AnyCommandDefinition;
   /** The command that takes the answer back, with its input. A booking has its own rules for that. */
@@ -32,35 +31,35 @@ export interface AnswerKind {
 export const answerKinds: readonly AnswerKind[] = [
   {
     kind: 'BASKET',
-    prefixes: ['round'],
+    takenBy: ['orderRound'],
     idField: 'roundId',
     command: RecordPhoneOrder,
     withdrawal: [RecordPhoneOrder, { lines: [] }],
   },
   {
     kind: 'COMMITMENT',
-    prefixes: ['purchase'],
+    takenBy: ['bulkPurchase'],
     idField: 'purchaseId',
     command: MakeCommitmentByPhone,
     withdrawal: [WithdrawFromPurchaseByPhone, {}],
   },
   {
     kind: 'PROMISE',
-    prefixes: ['sale'],
+    takenBy: ['jointSale'],
     idField: 'saleId',
     command: PromiseToSellByPhone,
     withdrawal: [PromiseToSellByPhone, { promised: [] }],
   },
   {
     kind: 'PLEDGE',
-    prefixes: ['campaign', 'asset', 'consortium'],
+    takenBy: ['campaign', 'sharedAsset', 'consortium'],
     idField: 'actionId',
     command: PledgeByPhone,
     withdrawal: [WithdrawPledgeByPhone, {}],
   },
-  { kind: 'BOOKING', prefixes: ['asset'], idField: 'assetId', command: RequestBookingByPhone },
+  { kind: 'BOOKING', takenBy: ['sharedAsset'], idField: 'assetId', command: RequestBookingByPhone },
 ];
 
 /** An asset takes both pledges and bookings. */
 export const listAnswerKinds = (actionId: string): AnswerKind[] =>
-  answerKinds.filter(({ prefixes }) => prefixes.some((prefix) => actionId.startsWith(`${prefix}_`)));
+  answerKinds.filter(({ takenBy }) => isIdOf(actionId, ...takenBy));

@@ -14,7 +14,7 @@ import {
   type Sale,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { idsOf, parseStreamId, type EnterpriseId } from '@jointly/kernel';
+import { idsOf, kindOfId, type ActionKind, type EnterpriseId } from '@jointly/kernel';
 import { wholeList } from '@jointly/read-models';
 import { actionStream } from '../../core/rights/permit';
 
@@ -28,7 +28,7 @@ const openBookingStatuses: readonly BookingStatus[] = ['REQUESTED', 'HELD', 'CON
  * answers that an officer entered for members, and that wait for approval. They count until the order is placed with
  * the supplier, which sets a round's `order` or a purchase's `confirmation`.
  */
-const participantsByCategory: Readonly<Record<string, (action: never) => EnterpriseId[]>> = {
+const participantsByCategory: Readonly<Record<ActionKind | 'qualityMark', (action: never) => EnterpriseId[]>> = {
   orderRound: (round: Round) => membersOf([...listTakerBaskets(round), ...(round.order ? [] : round.words.values())]),
   bulkPurchase: ({ commitments, confirmation, demands, words }: Purchase) => [
     ...commitments.filter(({ released }) => !released).keys(),
@@ -44,6 +44,7 @@ const participantsByCategory: Readonly<Record<string, (action: never) => Enterpr
     ...[...runs.values()].flatMap(({ closedAt, participants }) => (closedAt ? [] : [...participants.keys()])),
   ],
   consortium: ({ shares, signatures }: Consortium) => [...(shares.isEmpty() ? signatures.keys() : shares.keys())],
+  campaign: () => [],
   qualityMark: ({ holders }: QualityMark) => [
     ...holders.filter(({ application, licences }) => application !== undefined || licences.length > 0).keys(),
   ],
@@ -69,8 +70,8 @@ export async function listParticipants(actionId: string | undefined, models: Rea
   if (!stream) return [];
   const { state } = await models.load<{ status: string }>(stream);
   if (state.status === 'ABSENT') return [];
-  const { category } = parseStreamId(stream);
+  const category = kindOfId(actionId) ?? 'qualityMark';
   // Whoever has left a consortium takes no part in it, whatever it once pledged.
   const pledgers = category === 'consortium' ? [] : await listPledgers(actionId, models);
-  return uniq([...(participantsByCategory[category]?.(state as never) ?? []), ...pledgers]);
+  return uniq([...participantsByCategory[category](state as never), ...pledgers]);
 }

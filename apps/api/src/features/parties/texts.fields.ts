@@ -11,7 +11,7 @@ import {
   instantSchema,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { described, ifSet, nullable } from '@jointly/kernel';
+import { described, ifSet, isIdOf, nullable } from '@jointly/kernel';
 import { defineDocument, directory, history } from '@jointly/read-models';
 import { getEntityQuery, typeOfId, type Identified } from '../../core/entities/entity-registry';
 import { defineField } from '../../core/fields/define-field';
@@ -88,7 +88,7 @@ export const editableTexts = defineField('Query', 'editableTexts', {
     const texts = isId ? await ask(textsById, { id }) : null;
     if (!texts || texts.isOfAssociation) return texts;
     // Whoever sees an asset also sees its runs and maintenance.
-    const idToCheck = texts.entry.startsWith('asset_') ? texts.entry : id;
+    const idToCheck = isIdOf(texts.entry, 'sharedAsset') ? texts.entry : id;
     const [visibleEntity] = await ask(getEntityQuery(typeOfId(idToCheck)), [idToCheck]);
     return visibleEntity ? texts : null;
   },

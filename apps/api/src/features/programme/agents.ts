@@ -1,6 +1,6 @@
 // Finds the joint actions in which a cluster development agent acted. Reports use this to show what members did
 // together without an agent's help.
-import { orThrow } from '@jointly/kernel';
+import { isIdOf, orThrow } from '@jointly/kernel';
 import { uniq } from 'es-toolkit';
 import { covers, determinePlace, titledStream } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -31,7 +31,7 @@ async function hasActed(actionId: string, term: AgentTerm, models: ReadModels): 
 export async function withoutAgents(ties: readonly Tie[], models: ReadModels): Promise<Tie[]> {
   const { agents } = orThrow(await models.directory.association(), 'the association');
   const actionIds = uniq(ties.map(({ actionId }) => actionId));
-  const recordIds = actionIds.filter((id) => id.startsWith('recorded_'));
+  const recordIds = actionIds.filter((id) => isIdOf(id, 'recordedAction'));
   const actionsWithAgent = new Set(await models.recordedActions.helpedByAgent(recordIds));
   for (const term of agents)
     for (const actionId of await models.history.subjectsWith(actionIds, term.personId))

@@ -2,8 +2,9 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { difference } from 'es-toolkit';
 import { idSchema } from '@jointly/domain';
+import { kindOfAction } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
-import { described, enumSchema, idsOf } from '@jointly/kernel';
+import { described, enumSchema, idsOf, kindOfId } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 
 export const partnerShape = defineDocument(
@@ -50,12 +51,18 @@ export async function findPartners(
   });
 }
 
+/** Whether this is the id of a joint sale, or of the record of one. */
+function isSale(id: string): boolean {
+  const kind = kindOfId(id);
+  return kind !== undefined && kindOfAction({ kind, id }) === 'JOINT_SALE';
+}
+
 /**
  * Finds a partner's role from its dealings. A partner that was charged in a joint sale is a buyer. A partner without
  * dealings has only taken on a duty, and counts as an institution.
  */
 function findRole(dealings: readonly { readonly actionId: string; readonly isCharged: number }[]) {
   if (dealings.length === 0) return 'INSTITUTION';
-  const hasBought = dealings.some(({ actionId, isCharged }) => isCharged && /^(recorded_)?sale_/.test(actionId));
+  const hasBought = dealings.some(({ actionId, isCharged }) => isCharged && isSale(actionId));
   return hasBought ? 'BUYER' : 'SUPPLIER';
 }

@@ -4,7 +4,7 @@ import { flatMapAsync, isEqual, once } from 'es-toolkit';
 import { addUpLists, collectParticipants } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import { idSchema } from '@jointly/domain';
-import { moneySchema, described, idsOf, subtractMoney } from '@jointly/kernel';
+import { isIdOf, moneySchema, described, idsOf, subtractMoney } from '@jointly/kernel';
 import { clusterShape, defineDocument, isStandingTie, type Tie } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { requireAssociation } from '../../core/queries/states';
@@ -51,7 +51,7 @@ async function readResult(action: string, period: ReportPeriod, models: ReadMode
 async function hasFunnelChanged(action: string, { start, end }: ReportPeriod, { indicators }: ReadModels) {
   const before = start && (await indicators.participation({ action }, start)).figure;
   const after = (await indicators.participation({ action }, end)).figure;
-  return !action.startsWith('recorded_') && after.actions > 0 && !isEqual(before?.funnel, after.funnel);
+  return !isIdOf(action, 'recordedAction') && after.actions > 0 && !isEqual(before?.funnel, after.funnel);
 }
 
 /**

@@ -17,7 +17,7 @@ import {
   refusal,
   reasonSchema,
 } from '@jointly/domain';
-import { described, enumSchema, ifSet, named, optional } from '@jointly/kernel';
+import { described, enumSchema, ifSet, isIdOf, named, optional } from '@jointly/kernel';
 import type { ProposalDocument } from '@jointly/read-models';
 import { defineMutation } from '../../core/commands/define-mutation';
 import { hasOpenVote, noteNetAssets } from '../consortium/books.fields';
@@ -146,7 +146,7 @@ async function decideOnOne(
   // recorded again while a meeting still has something to decide.
   // `book` names the owner of the accounts that the entry belongs to.
   const book = proposal.data['book'] as string | undefined;
-  if (!book?.startsWith('consortium_')) return outcome;
+  if (!book || !isIdOf(book, 'consortium')) return outcome;
   const isVoteOpen = await context.ask(hasOpenVote, book);
   if (isVoteOpen) await noteNetAssets(context, book);
   return outcome;

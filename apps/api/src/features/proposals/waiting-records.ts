@@ -1,6 +1,7 @@
 // An imported list makes hundreds of records wait at once. They must neither hide other proposals nor slow every page.
 import type { RecordInput } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
+import { isIdOf } from '@jointly/kernel';
 import type { ProposalDocument } from '@jointly/read-models';
 
 /** As many as one `decide` takes. */
@@ -12,7 +13,7 @@ const mostRecords = 50;
  */
 type KeepProposals = (proposals: readonly ProposalDocument[], isLikeKept?: boolean) => Promise<ProposalDocument[]>;
 
-export const isAboutRecord = ({ subjectId }: ProposalDocument): boolean => subjectId.startsWith('recorded_');
+export const isAboutRecord = ({ subjectId }: ProposalDocument): boolean => isIdOf(subjectId, 'recordedAction');
 
 /**
  * Returns a key that records with the same approvers share. These are one person's new records with one cluster and one

@@ -2,7 +2,7 @@
 import { compact, flatMapAsync, mapAsync } from 'es-toolkit';
 import { makeMemberReference } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import type { Money } from '@jointly/kernel';
+import { isIdOf, type Money } from '@jointly/kernel';
 import { wholeList, type RecordedActionDocument } from '@jointly/read-models';
 import { Fault } from '../../core/http/fault';
 import { filterAsync } from '../../core/queries/filter-async';
@@ -80,7 +80,7 @@ type Invoices = readonly { readonly number: string; readonly total: Money }[];
  * yet, so the search can find it only through its joint action.
  */
 async function loadInvoices(viewer: Viewer, action: Listed & { invoices?: Invoices | null }, models: ReadModels) {
-  const isRunningPurchase = action.id.startsWith('purchase_') && ['RUNNING', 'SETTLING'].includes(stageOf(action));
+  const isRunningPurchase = isIdOf(action.id, 'bulkPurchase') && ['RUNNING', 'SETTLING'].includes(stageOf(action));
   const listedInvoices = action.invoices ?? [];
   if (!isRunningPurchase) return listedInvoices;
   const { seesTotals } = await viewer.withRightsIn(action.id);
@@ -89,7 +89,7 @@ async function loadInvoices(viewer: Viewer, action: Listed & { invoices?: Invoic
   return purchase?.invoices ?? [];
 }
 
-const isRecord = (action: Listed): action is RecordedActionDocument => action.id.startsWith('recorded_');
+const isRecord = (action: Listed): action is RecordedActionDocument => isIdOf(action.id, 'recordedAction');
 
 /** A record may post nothing, so its invoice and an unregistered party can be found only through it. */
 function toRecordCandidate(document: RecordedActionDocument): Candidate {

@@ -2,6 +2,7 @@
 // changed, it compares the summaries before and after that event.
 import type { ComponentChildren } from 'preact';
 import { uniq } from 'es-toolkit';
+import { kindOfId } from '@jointly/kernel';
 import { Card, Facts, present, Table } from '../../components';
 import { getReader, writeValue } from '../../components/table/columns';
 import type { Summary, SummaryList } from '../../parts/joint-actions/summary';
@@ -37,9 +38,8 @@ export async function loadPastAction(
   actionId: string,
   { asOf, upTo, lastEntry, state }: Moment,
 ): Promise<PastAction | undefined> {
-  // The id begins with the kind of the joint action, as in "purchase_…".
-  const kind = actionId.slice(0, actionId.indexOf('_'));
-  const loadSummary = visit.summaries[kind];
+  const kind = actionId.startsWith('mark_') ? 'qualityMark' : kindOfId(actionId);
+  const loadSummary = kind && visit.summaries[kind];
   const existedThen = state.length > 0;
   if (!loadSummary || !existedThen) return undefined;
   const loadSummaryAfter = (sequence: number, moment: string) => {

@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact';
+import { isIdOf } from '@jointly/kernel';
 import { readChoice, readParameter } from '../../address/parameters';
 import { withQuery } from '../../address/with-query';
 import { graphql } from '../../api/graphql';
@@ -31,7 +32,7 @@ export async function repeatPurchase(visit: MemberVisit, id: string): Promise<Pa
   if (preview) return preview;
   const earlier = isCoordinator(visit) && (await loadFiguresToRepeat(visit, id));
   if (!earlier) return undefined;
-  const offersLink = id.startsWith('purchase_') ? visit.linkTo('purchases', id, 'again') : undefined;
+  const offersLink = isIdOf(id, 'bulkPurchase') ? visit.linkTo('purchases', id, 'again') : undefined;
   const form = (
     <>
       <Notice>{visit.t('sale.open.copied', { title: earlier.title ?? earlier.item?.name ?? '' })}</Notice>

@@ -1,10 +1,12 @@
 // The one form for the title and the other texts of a joint action, a meeting, a cluster, a network or the association.
+import { isIdOf } from '@jointly/kernel';
 import { Form, Input, MenuForm } from '../../components';
 import type { PageContent } from '../../frame';
 import { formPage } from '../../parts/page-content';
 import { loadClusters, type Clusters } from '../../parts/pickers/clusters';
 import { Edits, loadTexts, titleIn, type Texts } from '../../parts/texts/editable';
 import { useVisit, type MemberVisit } from '../../visit';
+import { findPathOfAction, getIdPrefix } from '../../parts/joint-actions/folders';
 
 /** The kinds of text that this form edits. The question of a resolution is edited on its meeting's agenda instead. */
 type EditedText = Exclude<Texts['texts'][number]['edited'], 'QUESTION'>;
@@ -22,17 +24,9 @@ const fields = {
   TERRITORY: { name: 'territory' },
 } as const satisfies Record<EditedText, object>;
 
-/** Maps the prefix of an id, such as `purchase` in `purchase_123`, to the first part of its page's address. */
-const folders = new Map([
-  ['purchase', 'purchases'],
-  ['round', 'rounds'],
+/** Maps the prefix of an id that `findPathOfAction` does not know to the first part of its page's address. */
+const otherFolders = new Map([
   ['agreement', 'rounds'],
-  ['sale', 'sales'],
-  ['campaign', 'campaigns'],
-  ['asset', 'equipment'],
-  ['consortium', 'consortia'],
-  ['meeting', 'meetings'],
-  ['mark', 'marks'],
   ['cluster', 'clusters'],
   ['network', 'members'],
 ]);
@@ -45,9 +39,9 @@ const folders = new Map([
 function linkToEditedPage({ linkTo }: MemberVisit, { entry, part }: Texts): string {
   const candidateIds = typeof part === 'string' ? [part, entry] : [entry];
   for (const id of candidateIds) {
-    const prefix = id.slice(0, id.indexOf('_'));
-    const folder = folders.get(prefix);
-    if (folder) return linkTo(folder, id);
+    const folder = findPathOfAction(id)?.[0] ?? otherFolders.get(getIdPrefix(id));
+    // A record has no texts to edit.
+    if (folder && !isIdOf(id, 'recordedAction')) return linkTo(folder, id);
   }
   return linkTo('people', 'settings');
 }

@@ -1,3 +1,4 @@
+import { isIdOf } from '@jointly/kernel';
 import { firmShown, type MemberVisit } from '../../visit';
 import { account } from './account/account';
 import { batchPage } from './dues-and-opening-lists/batch';
@@ -25,7 +26,7 @@ export const money = route(
     recorded: needsId(paymentsOfAction),
   },
   (visit, part?: string, rest?: string) => {
-    if (part?.startsWith('consortium_')) return books(visit, part, rest);
+    if (isIdOf(part, 'consortium')) return books(visit, part, rest);
     const firm = firmShown(visit);
     if (firm && !part) return account(visit, firm);
     const noConsortium = undefined;

@@ -1,4 +1,5 @@
 // The pages of order rounds. See docs/domain/order-round.md.
+import { isIdOf } from '@jointly/kernel';
 import { forOfficersOfBook, route, type Page } from '../../page';
 import { isStaff } from '../../visit';
 import { memberPage } from './basket/member';
@@ -16,7 +17,7 @@ import { latestEmptiesPage } from './staff/empties-by-deposit';
 
 /** Chooses the page by the prefix of the id in the address. */
 const pageById: Page = (visit, id, ...rest) => {
-  if (id.startsWith('round_')) {
+  if (isIdOf(id, 'orderRound')) {
     if (rest[0] === 'sheet') return sheetPage(visit, id);
     return isStaff(visit) ? staffPage(visit, id, ...rest) : memberPage(visit, id, ...rest);
   }

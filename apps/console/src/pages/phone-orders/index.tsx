@@ -1,16 +1,18 @@
+import { actionKinds } from '@jointly/kernel';
 import type { Page } from '../../page';
 import { loadPhoneOrderLinks, PhoneOrderLinks } from '../../parts/phone-orders/links';
 import { isStaff, keepsBooks } from '../../visit';
+import { isValidIdOf } from '../../parts/joint-actions/folders';
 import { phoneOrdersPage } from './page';
 
-const actionIdPattern = /^(round|purchase|sale|campaign|asset|consortium)_\w{1,70}$/;
+const kindsWithPhoneOrders = actionKinds.filter((kind) => kind !== 'recordedAction');
 
 /** Gives each joint action in the folder the page `<id>/phone/<kind>`, and a link to it on its first page. */
 export const withPhoneOrders =
   (folder: string, page: Page): Page =>
   async (visit, ...path) => {
     const [id = '', part, kind] = path;
-    if (!actionIdPattern.test(id)) return page(visit, ...path);
+    if (!isValidIdOf(id, ...kindsWithPhoneOrders)) return page(visit, ...path);
     if (part === 'phone') return phoneOrdersPage(visit, { folder, id, kind });
     const content = await page(visit, ...path);
     if (!content || part || !isStaff(visit) || !keepsBooks(visit)) return content;

@@ -1,4 +1,5 @@
 // Loads what the grid of orders by phone needs of any kind of joint action.
+import { isIdOf } from '@jointly/kernel';
 import { loadAll } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import { loadMemberNames } from '../../parts/pickers/member-names';
@@ -114,7 +115,7 @@ const articlesDocument = graphql(`
 
 /** Loads the members and the articles that a row can name. An article is typed by its name or its code. */
 export async function loadChoices(visit: MemberVisit, id: string) {
-  const list = id.startsWith('round_')
+  const list = isIdOf(id, 'orderRound')
     ? await loadAll(async (after) => (await visit.query(articlesDocument, { id, after })).orderRound?.articles)
     : [];
   const articles = new Names(

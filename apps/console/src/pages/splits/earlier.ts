@@ -3,6 +3,7 @@ import { graphql } from '../../api/graphql';
 import { toForm } from '../../forms/requests';
 import { earlierPaperFields } from '../../parts/corrections/earlier-paper';
 import type { Firm, MemberVisit } from '../../visit';
+import { isValidIdOf } from '../../parts/joint-actions/folders';
 import { withRows } from './typed';
 
 const document = graphql(
@@ -57,7 +58,7 @@ const document = graphql(
 );
 
 export async function loadOwnSplit(visit: MemberVisit, firm: Firm, id: string) {
-  const record = /^recorded_\w{1,60}$/.test(id) ? (await visit.query(document, { id })).recordedAction : null;
+  const record = isValidIdOf(id, 'recordedAction') ? (await visit.query(document, { id })).recordedAction : null;
   return record?.splitBy === firm.id && record.splitEntry
     ? { ...record.splitEntry, id, phase: record.phase, isUnchecked: record.check?.checkers.length === 0 }
     : undefined;

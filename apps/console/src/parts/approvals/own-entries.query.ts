@@ -1,10 +1,11 @@
 // Loads the viewer's entries that wait for a second person, and the entry that they are about to enter again.
 import type { ResultOf } from 'gql.tada';
-import { groupBy } from '@jointly/kernel';
+import { actionKinds, groupBy } from '@jointly/kernel';
 import { graphql, type ResultRow } from '../../api/graphql';
 import type { Draft } from '../../components/draft';
 import type { MemberVisit } from '../../visit';
 import { proposalTaskFields } from '../tasks/to-do.query';
+import { isValidIdOf } from '../joint-actions/folders';
 import { changeFields, valueFields } from './change-words';
 
 const document = graphql(
@@ -121,11 +122,14 @@ const entriesByRequest = new WeakMap<MemberVisit['who'], readonly OwnEntry[]>();
 /** Returns the viewer's waiting entries about the page's subject, which `withOwnEntries` has loaded before. */
 export const ownEntriesHere = ({ who }: MemberVisit): readonly OwnEntry[] => entriesByRequest.get(who) ?? [];
 
-export const idWithProposalsPattern = /^(purchase|round|agreement|sale|campaign|asset|consortium|mark|dispute)_\w+$/;
+const kindsWithOwnEntries = actionKinds.filter((kind) => kind !== 'recordedAction');
+
+export const isIdWithProposals = (id: string): boolean =>
+  isValidIdOf(id, ...kindsWithOwnEntries) || /^(agreement|mark|dispute)_\w+$/.test(id);
 
 /** Prepares a page: loads the entries about the thing with this id, and the draft that `?again=` names. */
 export async function withOwnEntries(visit: MemberVisit, id = ''): Promise<MemberVisit> {
-  if (idWithProposalsPattern.test(id)) entriesByRequest.set(visit.who, await loadOwnEntries(visit, { about: id }));
+  if (isIdWithProposals(id)) entriesByRequest.set(visit.who, await loadOwnEntries(visit, { about: id }));
   const proposalId = visit.address.searchParams.get('again') ?? '';
   const isProposalId = /^proposal_[\w-]+$/.test(proposalId);
   if (!isProposalId) return visit;

@@ -7,7 +7,7 @@ import { readText } from '../../forms/form-text';
 import { question } from '../../forms/questions';
 import { isStaff, type Visit } from '../../visit';
 import { changeFields, combineChanges, getLabel, valuesInWords, type Change } from '../approvals/change-words';
-import { idWithProposalsPattern } from '../approvals/own-entries.query';
+import { isIdWithProposals } from '../approvals/own-entries.query';
 
 const waitingDocument = graphql(`
   query WaitingCorrections($about: ID) {
@@ -65,7 +65,7 @@ export function describeChanges(visit: Visit, changes: readonly Change[]): strin
 }
 
 export const askAboutWaitingCorrection: Ask = async (form, visit) => {
-  const about = visit.address.pathname.split('/').findLast((segment) => idWithProposalsPattern.test(segment));
+  const about = visit.address.pathname.split('/').findLast(isIdWithProposals);
   if (!about || !isCorrection(form) || !isStaff(visit)) return [];
   const { proposals } = await visit.query(waitingDocument, { about });
   const waiting = proposals?.find((proposal) => isAboutSameRecord(form, proposal));

@@ -1,4 +1,5 @@
 import type { ResultOf } from 'gql.tada';
+import { isIdOf } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
 import { isAboveZero, subtract } from '../money/amounts';
 import type { WithViewerActions } from './rights';
@@ -123,4 +124,4 @@ export const wasCalled = ({ outcome, pledges }: Funding): boolean =>
  * pay. The exception is a consortium, whose called pledges have become shares.
  */
 export const canChange = ({ id }: Funded, funding: Funding): boolean =>
-  !funding.outcome || (wasCalled(funding) && !id.startsWith('consortium_'));
+  !funding.outcome || (wasCalled(funding) && !isIdOf(id, 'consortium'));

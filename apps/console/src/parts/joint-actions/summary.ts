@@ -1,5 +1,6 @@
 // A summary has the main figures and lists of a joint action, labelled as on the joint action's own page. The auditor's
 // replay shows the summary as it was at a past moment, and compares the summaries of two moments.
+import type { ActionKind } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
 import type { Some } from '../../components';
 import type { TableColumns, Value } from '../../components/table/columns';
@@ -43,8 +44,8 @@ export interface Summary {
  */
 export type LoadSummary = (visit: MemberVisit, id: string, asOf: string) => Promise<Summary | undefined>;
 
-/** The loader for each kind of joint action. The key is the prefix of that kind's ids. */
-export type SummaryLoaders = Readonly<Record<string, LoadSummary>>;
+/** The loader for each kind of joint action, and for quality marks. */
+export type SummaryLoaders = Readonly<Record<ActionKind | 'qualityMark', LoadSummary>>;
 
 /** Builds a list whose columns are type-checked against its rows. The cast lets one array hold lists of any rows. */
 export const defineSummaryList = <Row>(

@@ -3,7 +3,7 @@
 // together. If 100 is `open` and a payment of 30 waits for approval, 70 is `leftToEnter`.
 import { chunk, groupBy, sortBy } from 'es-toolkit';
 import type { VariablesOf } from 'gql.tada';
-import { idsOf } from '@jointly/kernel';
+import { idsOf, isIdOf } from '@jointly/kernel';
 import { loadAll } from '../../api/all';
 import { graphql, type ResultRow } from '../../api/graphql';
 import type { MemberVisit } from '../../visit';
@@ -91,7 +91,7 @@ const mostBills = 51;
 /** A party pays its bills of one joint action together. Disputed bills and those in another currency stay apart. */
 function toDebtKey({ id, party, action, book, inFavourOf, dispute, foreignOpen }: Item): string {
   // The costs of a running action can be owed to several unnamed payees. A record has only one.
-  const hasOnePayee = party || action?.id.startsWith('recorded_');
+  const hasOnePayee = party || isIdOf(action?.id, 'recordedAction');
   if (!action || !hasOnePayee || foreignOpen) return id;
   return [book?.id, party?.id, action.id, inFavourOf, dispute?.id].join();
 }

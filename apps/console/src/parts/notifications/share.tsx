@@ -1,6 +1,7 @@
 // Lets an officer pass something on in the members' chat, for those whom no notification or message reaches.
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
+import { isIdOf } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Card, isOpened, MenuStep, Notice, present, Stack } from '../../components';
@@ -32,7 +33,7 @@ const meetingDocument = graphql(`
 
 /** A split asks only those who share in it, and a meeting only its consortium. Null stands for all members. */
 async function findAudience({ query }: MemberVisit, id = ''): Promise<string | null> {
-  if (!id.startsWith('meeting_')) return id.startsWith('recorded_') ? id : null;
+  if (!id.startsWith('meeting_')) return isIdOf(id, 'recordedAction') ? id : null;
   const { node } = await query(meetingDocument, { id });
   return node && 'consortium' in node ? (node.consortium?.id ?? null) : null;
 }

@@ -2,7 +2,7 @@
 // events and their stream. What the events state counts even if the metadata leaves it out.
 import { partition, pickBy } from 'es-toolkit';
 import { associationBook, bookOf, erasedText, joinInput } from '@jointly/domain';
-import { checkOf, isIdOrFlag, isSealed, parseStreamId, readSentInput } from '@jointly/kernel';
+import { checkOf, isIdOrFlag, isSealed, kindOfCategory, parseStreamId, readSentInput } from '@jointly/kernel';
 import type { JsonObject, RecordedEvent } from '@jointly/kernel';
 import { storesCommand, type LoggedCommand } from './logged-command';
 import { findStatedValue } from './renamed-fields';
@@ -46,7 +46,7 @@ class StatedInput {
 /** The id of a consortium's joint action contains the consortium's book. */
 function findBookOfStream({ events: [{ stream }] }: LoggedCommand): string | undefined {
   const { category, id } = parseStreamId(stream);
-  return category === 'consortium' || bookOf(id) === associationBook ? undefined : bookOf(id);
+  return kindOfCategory(category) === 'consortium' || bookOf(id) === associationBook ? undefined : bookOf(id);
 }
 
 /** Earlier releases recorded no ids, but the streams that a command looked up name its member and its person. */

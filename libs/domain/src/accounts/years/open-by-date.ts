@@ -1,7 +1,7 @@
 // Records how the open amount of each item changes by accounting date, so that it can be read for any past date. The
 // order of these dates can differ from the order of the log. For example, a payment dated 31 December is entered after
 // a bill dated 2 January, and settles it at once. At the end of the year, the payment is still the member's credit.
-import { earliest, latest, addTo, type Instant } from '@jointly/kernel';
+import { earliest, isIdOf, latest, addTo, type Instant } from '@jointly/kernel';
 import type { Posting, RecordedAccountEvent } from '../events';
 import { getAccountingDate } from '../state/dates';
 import { listMissingChanges, type OpenChange } from './past-settlements';
@@ -33,7 +33,7 @@ export type MatchingEvent = RecordedAccountEvent<
 type Match = MatchingEvent['data']['matches'][number];
 
 /** A "record" is a joint action that was entered after it had happened. */
-const isOfRecord = (actionId?: string | null): boolean => actionId?.startsWith('recorded_') === true;
+const isOfRecord = (actionId?: string | null): boolean => isIdOf(actionId, 'recordedAction');
 
 /**
  * A record is corrected on its own day, as if it had been right from the start. So nothing becomes open later by it.

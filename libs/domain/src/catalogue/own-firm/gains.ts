@@ -3,6 +3,7 @@
 // gains, and `rule.ts` uses these results to enforce that. `known` has the streams that the command has looked up.
 import { difference } from 'es-toolkit';
 import {
+  kindOfCategory,
   lookUpFurther,
   money,
   parseStreamId,
@@ -140,7 +141,7 @@ function findMissingDeliverers(sale: Partial<Sale>): EnterpriseId[] {
 function findClearedRecords({ event, before, after }: TriedEvent): EnterpriseId[] {
   const facts = translateToFacts(before, event, after);
   // A sale states each member's result again whenever it changes, so its facts don't say what they replace.
-  const isSale = parseStreamId(event.stream).category === 'jointSale';
+  const isSale = kindOfCategory(parseStreamId(event.stream).category) === 'jointSale';
   const restatesResultsOfSale = isSale && facts.some(({ fact }) => fact === 'obligationDue');
   if (restatesResultsOfSale)
     return difference(findMissingDeliverers(before as Sale), findMissingDeliverers(after as Sale));

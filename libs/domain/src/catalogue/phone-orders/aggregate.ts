@@ -1,6 +1,14 @@
 // Adds orders by phone to an aggregate. A waiting order ends when its member answers itself, and lapses when it is too
 // late to confirm it. It never binds by silence.
-import type { AnyAggregate, AnyCommandDefinition, Command, Deadline, DomainEvent, Instant } from '@jointly/kernel';
+import type {
+  ActionKind,
+  AnyAggregate,
+  AnyCommandDefinition,
+  Command,
+  Deadline,
+  DomainEvent,
+  Instant,
+} from '@jointly/kernel';
 import { isByPhone, rejectLapsedPapers, rejectReplacedPapers, type UnconfirmedCommands } from '../../authority';
 import { isOvertakenBy, withOwnAnswers, type AnsweredAction } from './answers';
 import * as phone from './commands';
@@ -10,7 +18,7 @@ const commandsByCategory: Readonly<Record<string, readonly AnyCommandDefinition[
   jointSale: [phone.PromiseToSellByPhone],
   funding: [phone.PledgeByPhone, phone.WithdrawPledgeByPhone],
   sharedAsset: [phone.RequestBookingByPhone],
-};
+} satisfies Partial<Record<ActionKind | 'funding', unknown>>;
 
 /** Promises can't be confirmed after these events. A purchase waits for its orders, and a funding ends its own. */
 const closingEvents = ['SaleContractProposed', 'SaleContracted'];

@@ -3,6 +3,7 @@
 import { Type, type Static } from '@sinclair/typebox';
 import {
   accept,
+  actionKindTable,
   defineCommand,
   described,
   ifSet,
@@ -56,7 +57,7 @@ import { followFairDay } from './last-day';
 export type CampaignRule<Data = unknown, Lookups = unknown> = ActionRule<Campaign, Data, Lookups>;
 
 /** The id of the campaign that this command opens. */
-export const newCampaignId = newOwnedIdOf('campaign');
+export const newCampaignId = newOwnedIdOf(actionKindTable.campaign.prefix);
 
 const opening = objectSchema({ ...campaignFields, ...bookField, ...suggestionField });
 

@@ -48,7 +48,13 @@ import { refusal } from './refusals';
 import { calculateRecordShares } from './shares';
 import { keepOddCents, keepRowTaxes } from './sharing';
 import { findCurrentVersion, findPart, newRecord, type RecordedAction, type RecordedActionState } from './state';
-import { deriveRecordId, maxRecordRows, recordStatementFields, type RecordStatement } from './statement';
+import {
+  deriveRecordId,
+  maxRecordRows,
+  recordPrefixOf,
+  recordStatementFields,
+  type RecordStatement,
+} from './statement';
 import { calculateRecordTotal } from './totals';
 import { listTransferChanges } from './transfers';
 import { joinRefusal } from '../../parties/duplicates';
@@ -75,7 +81,7 @@ export const noOtherChangeWaits = ({ changes = {} }: RecordedAction, type: strin
 const isNewOrCorrection: RecordPolicy = ({ data, actor }, state) => {
   if (state.status === 'ABSENT') return data.corrects ? noSuch('record', 'corrects') : undefined;
   if (data.corrects) {
-    const keepsKind = data.corrects.startsWith(`recorded_${data.kind.toLowerCase()}_`);
+    const keepsKind = data.corrects.startsWith(`${recordPrefixOf(data.kind)}_`);
     if (!keepsKind) return inputRefusal('kind', 'must stay the same. Withdraw the record, and enter the right one');
     return noOtherChangeWaits(state, 'RecordJointAction', actor);
   }

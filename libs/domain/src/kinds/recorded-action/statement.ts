@@ -1,6 +1,15 @@
 // What an officer states about a joint action that has happened. All amounts are without tax, except `tax` itself.
 import { Type, type Static } from '@sinclair/typebox';
-import { described, enumSchema, named, optional, partId, quantityValueSchema, type Currency } from '@jointly/kernel';
+import {
+  actionKindTable,
+  described,
+  enumSchema,
+  named,
+  optional,
+  partId,
+  quantityValueSchema,
+  type Currency,
+} from '@jointly/kernel';
 import { unitPriceSchema } from '../../framework/price';
 import {
   actionFields,
@@ -153,11 +162,15 @@ type Identity = Pick<RecordStatement, 'kind' | 'happenedAt' | 'title' | 'supplie
 
 const withoutSpelling = (text = ''): string => text.normalize('NFKC').toLowerCase().replaceAll(/\s+/g, '');
 
+/** What the ids of records of this kind start with, such as "recorded_sale". */
+export const recordPrefixOf = (kind: Identity['kind']): string =>
+  `${actionKindTable.recordedAction.prefix}_${kind.toLowerCase()}`;
+
 /**
  * Derives the id of a new record, such as "recorded_sale_4f2a". So an action that is entered twice, by form or from a
  * list, meets its first entry. `happenedAt` must be the start of its local day.
  */
 export function deriveRecordId({ kind, happenedAt, title, supplierId, partyName, reference }: Identity): string {
   const texts = [title, supplierId ?? partyName, reference].map((text) => withoutSpelling(text));
-  return partId(`recorded_${kind.toLowerCase()}`, happenedAt, JSON.stringify(texts));
+  return partId(recordPrefixOf(kind), happenedAt, JSON.stringify(texts));
 }

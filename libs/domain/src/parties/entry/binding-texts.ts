@@ -1,6 +1,6 @@
 // Some texts of a joint action bind its members, such as the required quality in a sale. Once the members can no longer
 // withdraw, an edit of such a text needs a second person's approval.
-import type { Command, JsonObject, StreamState } from '@jointly/kernel';
+import { isIdOf, type Command, type JsonObject, type StreamState } from '@jointly/kernel';
 import { fundingStream } from '../../framework/streams';
 import { textEvents, type EntryCommand } from './texts';
 
@@ -15,7 +15,7 @@ interface Binding {
 
 /** Looks up the funding stream if the edited entry is a campaign. */
 export const withFundingOfCampaign = ({ association, data: { id } }: EntryCommand) =>
-  id.startsWith('campaign_') ? { funding: fundingStream(association, id) } : {};
+  isIdOf(id, 'campaign') ? { funding: fundingStream(association, id) } : {};
 
 /**
  * Whether the command edits a text that binds members:
@@ -26,7 +26,7 @@ export function editsBindingText(state: object, { data }: Command<Edit>, known: 
   // The list names the texts that the command would change, such as 'SPECIFICATION'.
   const editedTexts = textEvents(data).map((event) => 'edited' in event.data && event.data.edited);
   const { contract, sales } = state as Binding;
-  if (data.id.startsWith('sale_')) return editedTexts.includes('SPECIFICATION') && contract !== undefined;
+  if (isIdOf(data.id, 'jointSale')) return editedTexts.includes('SPECIFICATION') && contract !== undefined;
   if (!editedTexts.includes('SALES_RULE')) return false;
   const hasReportedSales = sales && !sales.isEmpty();
   if (hasReportedSales) return true;
@@ -38,9 +38,9 @@ export function editsBindingText(state: object, { data }: Command<Edit>, known: 
 /** Names the joint action that a waiting edit is about, such as `{ saleId }`. */
 export function actionOfEdit({ id }: JsonObject) {
   if (typeof id !== 'string') return {};
-  if (id.startsWith('purchase_')) return { purchaseId: id };
-  if (id.startsWith('consortium_')) return { consortiumId: id };
-  if (id.startsWith('sale_')) return { saleId: id };
-  if (id.startsWith('campaign_')) return { campaignId: id };
+  if (isIdOf(id, 'bulkPurchase')) return { purchaseId: id };
+  if (isIdOf(id, 'consortium')) return { consortiumId: id };
+  if (isIdOf(id, 'jointSale')) return { saleId: id };
+  if (isIdOf(id, 'campaign')) return { campaignId: id };
   return {};
 }

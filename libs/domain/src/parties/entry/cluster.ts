@@ -1,6 +1,15 @@
 // Moves a joint action of any kind to the right cluster.
 import type { Static } from '@sinclair/typebox';
-import { accept, defineCommand, described, type EventOf, type Policy, type StreamId } from '@jointly/kernel';
+import {
+  accept,
+  actionKinds,
+  defineCommand,
+  described,
+  isIdOf,
+  type EventOf,
+  type Policy,
+  type StreamId,
+} from '@jointly/kernel';
 import {
   hasRoleOrOffice,
   needsSecondPerson,
@@ -27,9 +36,12 @@ type Action = { readonly status: string; readonly clusterId?: string };
 type Lookups = AssociationLookups & ClusterLookups;
 type Rule = Policy<Input, Action, Lookups>;
 
+/** A record is corrected as a whole. */
+const movableKinds = actionKinds.filter((kind) => kind !== 'recordedAction');
+
 /** The stream of the joint action that the command names. It is undefined if the id is not that of a joint action. */
 export const actionStream = (command: EntryCommand): StreamId | undefined =>
-  /^(purchase|round|asset|sale|campaign|consortium)_/.test(command.data.id) ? titledStream(command) : undefined;
+  isIdOf(command.data.id, ...movableKinds) ? titledStream(command) : undefined;
 
 const actionExists: Rule = (_command, { clusterId }) => (clusterId ? undefined : noSuch('joint action', 'actionId'));
 

@@ -1,7 +1,17 @@
 // Edits the title and the other texts of a joint action, a quality mark, a cluster, a network or the association.
 import { Type } from '@sinclair/typebox';
 import { mapValues, partition, pick } from 'es-toolkit';
-import { ifSet, optional, streamId, type Command, type Policy, type StreamId } from '@jointly/kernel';
+import {
+  ifSet,
+  isIdOf,
+  kindOfId,
+  optional,
+  streamId,
+  type ActionKind,
+  type Command,
+  type Policy,
+  type StreamId,
+} from '@jointly/kernel';
 import { hasRoleOrOffice, officeIn, roleRefusal, determinePlace, type AssociationLookups } from '../../authority';
 import { noSuch, refusal } from '../../framework/refusals';
 import { idSchema, nameSchema, objectSchema, textSchema, type FieldValues } from '../../framework/schemas';
@@ -12,17 +22,10 @@ import { agreementCodeSchema, roundReference } from '../../parts/round-code';
 
 export type EntryCommand = Pick<Command<{ readonly id: string }>, 'association' | 'data'>;
 
-/** Maps the prefix of an id to the category of its stream, for everything that has a title and no personal name. */
-const titledCategories = new Map([
+/** Maps the prefix of an id to the category of its stream, for what has a title and is no joint action or person. */
+const otherTitledCategories = new Map([
   ['cluster', 'cluster'],
   ['network', 'network'],
-  ['purchase', 'bulkPurchase'],
-  ['round', 'orderRound'],
-  ['asset', 'sharedAsset'],
-  ['sale', 'jointSale'],
-  ['campaign', 'campaign'],
-  ['recorded', 'recordedAction'],
-  ['consortium', 'consortium'],
   ['mark', 'qualityMark'],
 ]);
 
@@ -31,7 +34,7 @@ const prefixOf = (id: string): string => id.slice(0, id.indexOf('_'));
 /** The stream of an association, a cluster, a network, a joint action or a quality mark; undefined for anything else. */
 export function titledStream({ association, data: { id } }: EntryCommand): StreamId | undefined {
   if (id === association) return associationStream(association);
-  const category = titledCategories.get(prefixOf(id));
+  const category = kindOfId(id) ?? otherTitledCategories.get(prefixOf(id));
   return category === undefined ? undefined : streamId(category, association, id);
 }
 
@@ -72,12 +75,19 @@ export const fieldOfText = {
 
 const editedTexts = Object.keys(fieldOfText) as EditedText[];
 
-/** Maps the prefix of an id to the texts that such an entry has besides its name or title. */
+/** The texts that a joint action has besides its title. */
+const otherTextsByKind: Readonly<Record<ActionKind, readonly EditedText[]>> = {
+  bulkPurchase: ['GOODS', 'SPECIFICATION', 'COLLECTION'],
+  orderRound: ['CODE'],
+  sharedAsset: [],
+  consortium: [],
+  jointSale: ['GOODS', 'SPECIFICATION'],
+  campaign: ['PURPOSE', 'SALES_RULE'],
+  recordedAction: [],
+};
+
+/** The texts that another entry has besides its name, by the prefix of its id. */
 const otherTextsByPrefix = new Map<string, readonly EditedText[]>([
-  ['purchase', ['GOODS', 'SPECIFICATION', 'COLLECTION']],
-  ['round', ['CODE']],
-  ['sale', ['GOODS', 'SPECIFICATION']],
-  ['campaign', ['PURPOSE', 'SALES_RULE']],
   ['cluster', ['SECTOR', 'TERRITORY']],
   ['enterprise', ['SECTOR']],
 ]);
@@ -115,7 +125,7 @@ export type Edit = FieldValues<typeof textFields> & { readonly id: string; reado
 export const mayEdit: Policy<Edit, unknown, AssociationLookups> = (command, state, known) => {
   // A role can be limited to one cluster or joint action. `place` names the two that this edit is about.
   const place = determinePlace(state, command.data);
-  const isOfMeeting = command.data.partId !== undefined && prefixOf(command.data.id) === 'consortium';
+  const isOfMeeting = command.data.partId !== undefined && isIdOf(command.data.id, 'consortium');
   if (isOfMeeting && officeIn(known.owner, command.actor)) return undefined;
   const isOfSupplier = prefixOf(command.data.id) === 'supplier';
   const roles = isOfSupplier ? (['COORDINATOR', 'TREASURER'] as const) : (['COORDINATOR'] as const);
@@ -126,11 +136,13 @@ export const mayEdit: Policy<Edit, unknown, AssociationLookups> = (command, stat
 
 /** Lists the texts that the edited entry has. An agenda item has only a question, and a meeting or run only a title. */
 function listEditableTexts(association: string, { id, partId, itemId }: Edit): readonly EditedText[] {
+  const kind = kindOfId(id);
   // A recorded action is corrected as a whole, by two people.
-  if (prefixOf(id) === 'recorded') return [];
+  if (kind === 'recordedAction') return [];
   if (itemId !== undefined) return ['QUESTION'];
   if (id === association || partId !== undefined) return ['TITLE'];
   if (prefixOf(id) === 'agreement') return ['CODE'];
+  if (kind) return ['TITLE', ...otherTextsByKind[kind]];
   return ['TITLE', ...(otherTextsByPrefix.get(prefixOf(id)) ?? [])];
 }
 

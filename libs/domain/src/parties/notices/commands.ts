@@ -4,6 +4,7 @@ import {
   defineIdKind,
   described,
   ifSet,
+  kindOfId,
   later,
   optional,
   type Policy,
@@ -41,7 +42,6 @@ type AboutAction = { readonly actionId?: string };
 type Lookups = AssociationLookups & { readonly action?: StreamState<{ readonly status: string }> };
 type Rule<Input = AboutAction> = Policy<Input, NoticesState, Lookups>;
 
-const actionIdPattern = /^(purchase|round|asset|sale|campaign|consortium|recorded|mark)_/;
 const senderRoles = ['COORDINATOR', 'TREASURER'] as const;
 
 /** In a consortium's book, its own officers write. The association's officers do so until it has elected some. */
@@ -82,7 +82,7 @@ const { command: noticeCommand } = commandsIn<NoticesState, NoticeEvent, Lookups
   stream: ({ association }) => noticesStream(association),
   lookups: ({ association, data }) => {
     const { actionId: id = '' } = data;
-    const action = actionIdPattern.test(id) ? titledStream({ association, data: { id } }) : undefined;
+    const action = kindOfId(id) || id.startsWith('mark_') ? titledStream({ association, data: { id } }) : undefined;
     return { ...withAssociation({ association, data }), ...ifSet({ action }) };
   },
   allowed: [isOfficer, isNotClusterAgent],

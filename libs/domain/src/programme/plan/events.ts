@@ -1,7 +1,17 @@
 // What a cluster wants to reach, and who does what for it. Also figures that people report, such as jobs.
 import { Type, type Static, type TSchema } from '@sinclair/typebox';
 import { mapValues } from 'es-toolkit';
-import { defineEvent, named, optional, personal, quantityValueSchema, described, enumSchema } from '@jointly/kernel';
+import {
+  actionKinds,
+  actionKindTable,
+  defineEvent,
+  named,
+  optional,
+  personal,
+  quantityValueSchema,
+  described,
+  enumSchema,
+} from '@jointly/kernel';
 import { consentSchema, evidenceAbout } from '../../parts/evidence';
 import { practiceSchema } from '../firm-reports/events';
 import {
@@ -89,7 +99,7 @@ const activity = <Name extends TSchema>(responsible: Name) =>
         Type.Array(
           {
             ...idSchema,
-            pattern: '^(purchase|round|asset|consortium|sale|campaign|recorded)_[A-Za-z0-9_-]{1,70}$',
+            pattern: `^(${actionKinds.map((kind) => actionKindTable[kind].prefix).join('|')})_[A-Za-z0-9_-]{1,70}$`,
             must: 'be the id of a joint action',
           },
           { maxItems: 20, uniqueItems: true, default: [] },

@@ -9,7 +9,7 @@ import {
   type RecordPart,
   type RecordVersion,
 } from '@jointly/domain';
-import { Decimal, localMonth, sumDecimalsBy, type Instant } from '@jointly/kernel';
+import { Decimal, isIdOf, localMonth, sumDecimalsBy, type Instant } from '@jointly/kernel';
 import { wholeAssociation, type Recorded } from '@jointly/projections';
 import { toStep, withStep, type PaperUse, type PastAction } from '../observed';
 import { observation, type Tables } from '../tables';
@@ -18,7 +18,7 @@ import { findLimitsKept, readRules } from './purchases';
 
 /** Notes up to when the association's own book is closed. */
 export function observeClosing({ type, data }: Recorded, { closings }: Tables): void {
-  if ((data['book'] as string | undefined)?.startsWith('consortium_')) return;
+  if (isIdOf(data['book'] as string | undefined, 'consortium')) return;
   const closed = closings.get(wholeAssociation)?.yearEnds ?? [];
   if (type === 'YearClosed') closings.put(wholeAssociation, { yearEnds: [...closed, data['yearEndsAt'] as Instant] });
   if (type === 'YearReopened') closings.put(wholeAssociation, { yearEnds: closed.slice(0, -1) });

@@ -1,7 +1,7 @@
 // Tells a member of money that was received from it, credited to it, paid out or written off, and of new invoices.
 import { mapAsync, sumBy } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
-import { formatMoney, money, type EnterpriseId, type Money } from '@jointly/kernel';
+import { formatMoney, isIdOf, money, type EnterpriseId, type Money } from '@jointly/kernel';
 import type { ItemDocument, MemberInvoiceDocument } from '@jointly/read-models';
 import { isRecent, loadActionTitle, type FindNews, type FoundNews } from '../../joint-actions/news';
 
@@ -30,7 +30,7 @@ function isWorthTelling({ id, kind, actionId, inFavourOf }: ItemDocument): boole
   switch (kind) {
     case 'CREDIT':
       // A credit from a purchase or an order round is left out, since the member is told of its credit note.
-      return !actionId?.startsWith('purchase_') && !actionId?.startsWith('round_');
+      return !isIdOf(actionId, 'bulkPurchase', 'orderRound');
     case 'CORRECTION':
       // A correction is told only if a funding gives money back.
       return id.startsWith('return_') && inFavourOf === 'PARTY';

@@ -5,6 +5,7 @@ import { graphql, type ResultField } from '../../../api/graphql';
 import { earlierPaperFields } from '../../../parts/corrections/earlier-paper';
 import { moneyFields } from '../../../parts/joint-actions/summary';
 import type { MemberVisit } from '../../../visit';
+import { isValidIdOf } from '../../../parts/joint-actions/folders';
 
 const purchaseDocument = graphql(
   `
@@ -225,10 +226,10 @@ function readRecord(record: ResultField<typeof recordDocument, 'recordedAction'>
 
 /** Returns the figures of a purchase or of a recorded one, without dates and papers. */
 export async function loadFiguresToRepeat(visit: MemberVisit, id: string): Promise<Earlier | undefined> {
-  if (/^recorded_\w{1,60}$/.test(id)) {
+  if (isValidIdOf(id, 'recordedAction')) {
     const { recordedAction: record } = await visit.query(recordDocument, { id });
     return record?.kind === 'PURCHASE' ? readRecord(record) : undefined;
   }
-  const purchase = /^purchase_\w{1,120}$/.test(id) && (await loadEarlierPurchase(visit, id));
+  const purchase = isValidIdOf(id, 'bulkPurchase') && (await loadEarlierPurchase(visit, id));
   return purchase ? readFigures(purchase) : undefined;
 }

@@ -1,4 +1,5 @@
 // Loads what the form for a new sale needs: the buyers, the rate of tax, and the earlier sale that it copies, if any.
+import { isIdOf } from '@jointly/kernel';
 import { graphql } from '../../../api/graphql';
 import { loadClusters } from '../../../parts/pickers/clusters';
 import { loadSuppliers } from '../../../parts/pickers/parties';
@@ -69,7 +70,7 @@ const earlierDocument = graphql(
 );
 
 const loadEarlier = async (visit: MemberVisit, id: string) =>
-  id.startsWith('recorded_') ? loadPastSale(visit, id) : (await visit.query(earlierDocument, { id })).jointSale;
+  isIdOf(id, 'recordedAction') ? loadPastSale(visit, id) : (await visit.query(earlierDocument, { id })).jointSale;
 
 /** Returns undefined if the address names an earlier sale that does not exist. */
 export async function loadOpening(visit: MemberVisit) {

@@ -1,3 +1,4 @@
+import { isIdOf } from '@jointly/kernel';
 import { graphql } from '../../../api/graphql';
 import { unlessWithheld } from '../../../api/withheld';
 import { folders } from '../../../parts/joint-actions/folders';
@@ -27,5 +28,5 @@ export async function findActionPage({ query, linkTo }: MemberVisit, id: string)
 export async function findPaidSale(visit: MemberVisit, buyerId: string): Promise<string | undefined> {
   const debts = await loadOpenDebts(visit, { partyId: buyerId, inFavourOf: 'ASSOCIATION' });
   const enteredDebts = debts.filter(({ open, leftToEnter }) => open.amount !== leftToEnter.amount);
-  return enteredDebts.map(({ action }) => action?.id).find((id) => id?.startsWith('sale_'));
+  return enteredDebts.map(({ action }) => action?.id).find((id) => isIdOf(id, 'jointSale'));
 }

@@ -1,6 +1,7 @@
 // The form that enters the payments of many debts at once, in both directions and with one paper.
 import { hash } from 'node:crypto';
 import { uniq } from 'es-toolkit';
+import { isIdOf } from '@jointly/kernel';
 import { Checkbox, Field, Form, Hidden, Input, Table, type TableColumns } from '../../../components';
 import { findDeadline } from '../../../parts/money/days-overdue';
 import { RestsOn } from '../../../components/rests-on';
@@ -92,7 +93,7 @@ export function TickForm(props: Props) {
  * single debt, and if the address asks for it.
  */
 function startsTicked({ address }: MemberVisit, { debts, actionId }: Props): boolean {
-  const isPastAction = actionId?.startsWith('recorded_') ?? false;
+  const isPastAction = isIdOf(actionId, 'recordedAction');
   return isPastAction || debts.length === 1 || address.searchParams.has('ticked');
 }
 

@@ -1,5 +1,6 @@
 // The pages on which a bookkeeper ticks what was paid: in one joint action, or on one side of a book.
 import { mapAsync, uniq } from 'es-toolkit';
+import { isIdOf } from '@jointly/kernel';
 import { readParameter } from '../../../address/parameters';
 import { Card, EmptyState, Field, Notice } from '../../../components';
 import { findConsortiumId } from '../../../parts/joint-actions/book';
@@ -95,7 +96,7 @@ function ForeignBill({ debt }: { readonly debt: OpenDebt }) {
 /** Warns before members are paid for a sale whose buyer has not paid. */
 function UnpaidBuyer({ debts }: Pick<Listing, 'debts'>) {
   const visit = useMemberVisit();
-  const ofSales = debts.filter(({ action }) => action?.id.startsWith('sale_'));
+  const ofSales = debts.filter(({ action }) => isIdOf(action?.id, 'jointSale'));
   const [bill, ...furtherBills] = ofSales.filter(
     ({ direction, party }) => direction === 'IN' && party?.__typename === 'Supplier',
   );

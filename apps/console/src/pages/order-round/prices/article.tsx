@@ -8,6 +8,7 @@ import { formPage, withHeader } from '../../../parts/page-content';
 import { useMemberVisit, withParameter, type MemberVisit } from '../../../visit';
 import { findAgreementVersion, type Agreement } from './agreement.query';
 import type { Article } from '../fields.query';
+import { isValidIdOf } from '../../../parts/joint-actions/folders';
 import { articlesTable } from './price-list';
 import { loadListedArticle } from './article.query';
 import { linkToShopPrice } from './shop-price';
@@ -133,7 +134,7 @@ export async function articlePage(visit: MemberVisit, agreement: Agreement): Pro
   // A person who came from a round is led back to that round. There they can apply the change to the round, once the
   // change is approved.
   const roundId = address.searchParams.get('round') ?? '';
-  const cameFromRound = /^round_[\w-]+$/.test(roundId);
+  const cameFromRound = isValidIdOf(roundId, 'orderRound');
   const returnLink = linkTo('rounds', cameFromRound ? roundId : agreement.id);
   const header = {
     title: t('round.oneArticle.title'),

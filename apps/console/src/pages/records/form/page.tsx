@@ -12,6 +12,7 @@ import { loadChoices, type Choices } from './choices';
 import { loadCorrected, toTypedForm, type Corrected } from './correction';
 import { AgentsHelp, MoneyChoice, Objections, Papers, RareFields, WhatHappened, type PartProps } from './fields';
 import type { Names } from '../../../parts/pickers/names';
+import { isValidIdOf } from '../../../parts/joint-actions/folders';
 import { Payers } from './payers';
 import { MemberRows } from './rows';
 import { loadOutputs } from './shares';
@@ -27,7 +28,7 @@ export const recordForm: Page = async (visit) => {
   // The address can name an earlier record: `corrects` to correct it, or `from` to copy it into a new one.
   const correctedId = readParameter(visit, 'corrects');
   const id = correctedId || readParameter(visit, 'from');
-  const earlier = /^recorded_\w{1,60}$/.test(id) ? await loadCorrected(visit, id) : undefined;
+  const earlier = isValidIdOf(id, 'recordedAction') ? await loadCorrected(visit, id) : undefined;
   if (id && !earlier) return undefined;
   const corrected = correctedId ? earlier : undefined;
   const note = earlier && t('recorded.form.copied', { title: earlier.title });

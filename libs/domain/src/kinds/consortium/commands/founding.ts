@@ -5,6 +5,7 @@ import type { Static } from '@sinclair/typebox';
 import { isEqual } from 'es-toolkit';
 import {
   accept,
+  actionKindTable,
   Decimal,
   defineCommand,
   ifSet,
@@ -63,7 +64,8 @@ type Lookups = AssociationLookups & ClusterLookups & PackLookups;
 type Rule = Policy<Proposal, ConsortiumState, Lookups>;
 
 /** Makes a consortium's id. It is cut short, because the ids of the consortium's assets and purchases contain it. */
-export const newConsortiumId = (command: CommandId): string => newId('consortium', command).slice(0, 27);
+export const newConsortiumId = (command: CommandId): string =>
+  newId(actionKindTable.consortium.prefix, command).slice(0, 27);
 
 const packExists: Rule = ({ data: { rulePackId } }, _state, { pack }) =>
   rulePackId === undefined || findRulePack(rulePackId, pack) ? undefined : noSuch('rule pack', 'rulePackId');

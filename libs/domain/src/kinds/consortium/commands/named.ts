@@ -1,6 +1,7 @@
 // A motion can name a person, an asset, a joint action or a supplier by its id. This file lists their streams, so that
 // a command loads their states, and checks that the motion may name them.
 import {
+  isIdOf,
   orThrow,
   type AssociationId,
   type Instant,
@@ -29,8 +30,8 @@ export type NamedLookups = AssociationLookups & Readonly<Record<string, StreamSt
 
 /** The stream of a round, a campaign or a sale. An id of any other kind leads to an empty stream. */
 const actionStream = (association: AssociationId, id: string): StreamId => {
-  if (id.startsWith('round_')) return orderRoundStream(association, id);
-  if (id.startsWith('campaign_')) return campaignStream(association, id);
+  if (isIdOf(id, 'orderRound')) return orderRoundStream(association, id);
+  if (isIdOf(id, 'campaign')) return campaignStream(association, id);
   return jointSaleStream(association, id);
 };
 

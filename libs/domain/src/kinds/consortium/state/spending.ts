@@ -1,7 +1,7 @@
 // The folds of a consortium's budget, and of what is counted against it. `spending.byThing` holds, for each joint
 // action and each own expense, how much was ordered, paid in advance and billed, in minor units.
 import { Set } from 'immutable';
-import type { Instant } from '@jointly/kernel';
+import { isIdOf, type Instant } from '@jointly/kernel';
 import { coveredByBudgets } from '../../../book-owner/budget';
 import type { Spent } from '../../../book-owner/state';
 import type { RecordedConsortiumEvent } from '../events';
@@ -18,7 +18,7 @@ export const isOwnExpense = (spentOn: string): boolean => /^(item|decision)_/.te
  */
 function withCounting(consortium: Consortium, since: Instant) {
   const byThing = consortium.approved
-    .filter((_amount, spentOn) => spentOn.startsWith('asset_'))
+    .filter((_amount, spentOn) => isIdOf(spentOn, 'sharedAsset'))
     .map(({ minor }): Spent => ({ ...nothingSpent, assumed: minor }));
   return { ...consortium, spending: consortium.spending ?? { since, causes: Set<string>(), byThing } };
 }

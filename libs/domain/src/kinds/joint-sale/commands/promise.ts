@@ -2,6 +2,7 @@
 import type { Static } from '@sinclair/typebox';
 import {
   accept,
+  actionKindTable,
   Decimal,
   defineCommand,
   money,
@@ -57,7 +58,7 @@ const opening = objectSchema({
 });
 
 /** The id of the sale that this command opens. */
-const newSaleId = newOwnedIdOf('sale');
+const newSaleId = newOwnedIdOf(actionKindTable.jointSale.prefix);
 
 export const OpenJointSale = defineCommand<
   Static<typeof opening>,

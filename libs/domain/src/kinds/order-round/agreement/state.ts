@@ -3,7 +3,16 @@
 // rounds have ordered.
 import { Map } from 'immutable';
 import { sumBy } from 'es-toolkit';
-import { daysAfter, ifSet, orThrow, partId, type Instant, type PersonId, type StreamState } from '@jointly/kernel';
+import {
+  actionKindTable,
+  daysAfter,
+  ifSet,
+  orThrow,
+  partId,
+  type Instant,
+  type PersonId,
+  type StreamState,
+} from '@jointly/kernel';
 import { evolveByType } from '../../../framework/fold-table';
 import { bookOf, ownedId } from '../../../framework/streams';
 import type { BaselineBasis } from '../../../joint-action/baseline';
@@ -57,7 +66,7 @@ export const agreementIdOf = (supplierId: string, book?: string): string =>
 
 /** Derives a round's id from its agreement and its number, so that no number is used twice. */
 export const roundIdOf = (agreementId: string, number: number): string =>
-  ownedId(partId('round', agreementId, String(number)), bookOf(agreementId));
+  ownedId(partId(actionKindTable.orderRound.prefix, agreementId, String(number)), bookOf(agreementId));
 
 export const versionIdOf = (agreementVersion: { readonly agreementId: string; readonly version: number }): string =>
   partId('version', agreementVersion.agreementId, String(agreementVersion.version));

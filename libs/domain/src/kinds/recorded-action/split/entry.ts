@@ -17,7 +17,7 @@ import {
   type FieldValues,
 } from '../../../framework/schemas';
 import { evidenceSchema } from '../../../parts/evidence';
-import { splitStatementFields } from '../statement';
+import { recordPrefixOf, splitStatementFields } from '../statement';
 
 const maxSplitRows = 30;
 
@@ -69,4 +69,4 @@ export const splitFields = {
 export type SplitInput = FieldValues<typeof splitFields>;
 
 export const deriveSplitId = (author: EnterpriseId, splitNumber = 0): string =>
-  partId('recorded_purchase', author, String(splitNumber));
+  partId(recordPrefixOf('PURCHASE'), author, String(splitNumber));

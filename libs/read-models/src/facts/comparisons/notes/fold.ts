@@ -5,7 +5,15 @@
 import { uniq } from 'es-toolkit';
 import { associationBook, bookkeepingRoles } from '@jointly/domain';
 import type { ActiveAssociation, Asset, Consortium, Purchase, Round } from '@jointly/domain';
-import { groupBy, parseStreamId, type EnterpriseId, type Instant, type ResultFact } from '@jointly/kernel';
+import {
+  groupBy,
+  kindOfCategory,
+  parseStreamId,
+  type ActionKind,
+  type EnterpriseId,
+  type Instant,
+  type ResultFact,
+} from '@jointly/kernel';
 import { rows, type Recorded, type StreamStates, type Writers } from '@jointly/projections';
 import { noteBasket, notePurchaseShare } from './goods';
 import { subjects, type Note, type Offices, type Supply } from './note';
@@ -27,11 +35,16 @@ export const noteTables = {
 /** This limits how long a reader needs for one page of rows. */
 const mostNotesInRow = 20;
 
-const memberNotes: Readonly<Record<string, (state: never, member: EnterpriseId) => Note<Supply>[]>> = {
+type NoteMember = (state: never, member: EnterpriseId) => Note<Supply>[];
+
+const memberNotes: Readonly<Record<ActionKind, NoteMember | undefined>> = {
   orderRound: noteBasket,
   bulkPurchase: notePurchaseShare,
   jointSale: noteProceeds,
   recordedAction: noteRecordPart,
+  sharedAsset: undefined,
+  consortium: undefined,
+  campaign: undefined,
 };
 
 interface Folded extends StreamStates {
@@ -59,12 +72,13 @@ export function storeNotes(event: Recorded, folded: Folded, { supplyNotes }: Wri
     for (const row of groupIntoRows(notes))
       supplyNotes.append({ actionId, at: row.at, asOf, body: JSON.stringify(row.notes) });
   }
-  const noteMember = memberNotes[category];
+  const kind = kindOfCategory(category);
+  const noteMember = kind && memberNotes[kind];
   if (noteMember) {
     const notes = listChangedMembers(event, folded).flatMap((member) => noteMember(after as never, member));
     store(id, notes);
   }
-  if (category === 'sharedAsset') store(id, noteUses(event as never, after as Asset));
+  if (kind === 'sharedAsset') store(id, noteUses(event as never, after as Asset));
   if (category === 'batch') store(subjects.dues, noteDues(event as never, after as never));
   // A campaign's result facts already say which members had a stand. This note only lets a query find the campaign.
   if (event.type === 'CampaignEnded') store(id, [{ id, at: event.occurredAt }]);
@@ -97,11 +111,12 @@ function findChangedOffices(category: string, id: string, states: StreamStates):
     const grants = after.grants.filter(({ role, awaits }) => bookkeepingRoles.includes(role) && !awaits);
     return { scope: associationBook, holders: grants.map(({ personId, end }) => ({ personId, end })) };
   }
-  if (category === 'consortium') {
+  const kind = kindOfCategory(category);
+  if (kind === 'consortium') {
     const { before, after } = states as StreamStates<Consortium>;
     return before.officers === after.officers ? undefined : { scope: id, holders: toHolders(after.officers.keys()) };
   }
-  if (category !== 'sharedAsset') return undefined;
+  if (kind !== 'sharedAsset') return undefined;
   const { before, after } = states as StreamStates<Asset>;
   return before.custodians === after.custodians ? undefined : { scope: id, holders: toHolders(after.custodians) };
 }

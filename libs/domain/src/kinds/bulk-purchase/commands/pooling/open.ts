@@ -1,7 +1,15 @@
 // Opens a bulk purchase, and checks its terms. A purchase is kept in a "book": the accounts of the association or, if
 // the input names a `book`, those of a consortium.
 import type { Static } from '@sinclair/typebox';
-import { accept, defineCommand, described, type CommandId, type Instant, type Refusal } from '@jointly/kernel';
+import {
+  accept,
+  actionKindTable,
+  defineCommand,
+  described,
+  type CommandId,
+  type Instant,
+  type Refusal,
+} from '@jointly/kernel';
 import { salesTaxField } from '../../rules/tax';
 import { bookOwnerCanAct, requiresRole, type AssociationLookups } from '../../../../authority';
 import { clusterExists, type ClusterLookups } from '../../../../programme/lookups';
@@ -28,7 +36,7 @@ type Opening = Static<typeof opening>;
 type Lookups = AssociationLookups & ClusterLookups;
 
 /** The id of the purchase that this command opens. */
-export const newPurchaseId = newOwnedIdOf('purchase');
+export const newPurchaseId = newOwnedIdOf(actionKindTable.bulkPurchase.prefix);
 
 export const OpenBulkPurchase = defineCommand<Opening, BulkPurchaseState, Lookups, BulkPurchaseEvent>({
   type: 'OpenBulkPurchase',

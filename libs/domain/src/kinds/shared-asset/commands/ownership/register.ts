@@ -1,7 +1,7 @@
 // Registers an asset to be shared, with its owner and its rules.
 import type { Static } from '@sinclair/typebox';
 import { omit, pick } from 'es-toolkit';
-import type { Command, DomainEvent } from '@jointly/kernel';
+import { actionKindTable, type Command, type DomainEvent } from '@jointly/kernel';
 import { accept, defineCommand, inputRefusal, optional, type StreamState, type Policy } from '@jointly/kernel';
 import { enterpriseRefusal, bookOwnerCanAct, requiresRole } from '../../../../authority';
 import { clusterExists, type ClusterLookups } from '../../../../programme/lookups';
@@ -45,7 +45,7 @@ type Registration = Static<typeof registration>;
 type Lookups = CreditorLookups & ClusterLookups & { readonly firm: StreamState<EnterpriseState | AssociationState> };
 type Rule = Policy<Registration, SharedAssetState, Lookups>;
 
-export const newAssetId = newOwnedIdOf('asset');
+export const newAssetId = newOwnedIdOf(actionKindTable.sharedAsset.prefix);
 
 /** Each kind of owner is identified by its own field, and the fields for other kinds must be absent. */
 const ownerIsNamed: Rule = ({ data: { owner, book } }) => {
