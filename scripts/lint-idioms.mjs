@@ -1,4 +1,5 @@
 // Rules against writing by hand what es-toolkit or the kernel has a function for.
+import { readFileSync } from 'node:fs';
 
 /** Selects the arrow function in `list.sort(…)` or `list.toSorted(…)`. */
 const comparator = 'CallExpression[callee.property.name=/^(sort|toSorted)$/] > ArrowFunctionExpression';
@@ -23,6 +24,32 @@ export const noHandWrittenIdiom = {
     for (const [selector, message] of Object.entries(messages))
       visitors[selector] = (node) => context.report({ node, message });
     return visitors;
+  },
+};
+
+const kindTable = readFileSync(new URL('../libs/kernel/src/values/action-kinds.ts', import.meta.url), 'utf8');
+const prefix = `(${Array.from(kindTable.matchAll(/prefix: '(\w+)'/g), ([, word]) => word).join('|')})`;
+
+/** The ways to write the prefix of a joint action's id into a text or a regular expression. */
+const handWrittenPrefixes = [
+  // 'sale_' and 'recorded_sale_'
+  new RegExp(`^${prefix}_(\\w+_)?$`),
+  // /^sale_/, /^(mark|sale)_/ and /^(recorded_)?sale_/
+  new RegExp(`\\^[(?:]*(\\w+\\|)*${prefix}(_|(\\|\\w+)*\\)_)`),
+  // GLOB 'sale_*' and LIKE 'sale_%'
+  new RegExp(`'${prefix}_[*%]'`),
+];
+
+export const noHandWrittenPrefix = {
+  create(context) {
+    const check = (node, text) => {
+      if (typeof text === 'string' && handWrittenPrefixes.some((pattern) => pattern.test(text)))
+        context.report({ node, message: 'Use isIdOf, kindOfId or actionKindTable of the kernel.' });
+    };
+    return {
+      Literal: (node) => check(node, node.regex?.pattern ?? node.value),
+      TemplateElement: (node) => check(node, node.value.raw),
+    };
   },
 };
 

@@ -1,5 +1,5 @@
 // The project's own rules for oxlint. .oxlintrc.json says where each one applies.
-import { noHandWrittenIdiom, noUtcDay, preferIfSet } from './lint-idioms.mjs';
+import { noHandWrittenIdiom, noHandWrittenPrefix, noUtcDay, preferIfSet } from './lint-idioms.mjs';
 
 /** A rule that refuses the code that any of the selectors finds. */
 const refuse = (message, selectors) => ({
@@ -69,6 +69,7 @@ export default {
       ':matches(Property, MethodDefinition)[key.name=/evolve/i] SwitchCase[test=null]',
     ]),
     'no-hand-written-idiom': noHandWrittenIdiom,
+    'no-hand-written-prefix': noHandWrittenPrefix,
     'no-own-erased-name': refuse('Write format.name(party).', [
       "LogicalExpression[operator='??'][right.arguments.0.value='common.erasedName']",
     ]),

@@ -1,4 +1,4 @@
-import { plant, runTool, type Tree } from './tree';
+import { kindTable, plant, runTool, type Tree } from './tree';
 
 /** What oxlint reports. */
 interface Report {
@@ -143,6 +143,22 @@ const forbidden: readonly (readonly [risk: string, rule: string, file: string, s
     'test/shared.spec.ts',
     "let id = 0;\nit('opens', () => void (id = 1));\nit('closes', () => expect(id).toBe(1));",
   ],
+  ...[
+    "id.startsWith('sale_')",
+    'id.startsWith(`recorded_${id}`)',
+    '/^round_/.test(id)',
+    '/^(mark|asset|meeting)_/.test(id)',
+    '/^(recorded_)?sale_/.test(id)',
+    "`${id} GLOB 'campaign_*'`",
+  ].map(
+    (code, index) =>
+      [
+        code,
+        'jointly(no-hand-written-prefix)',
+        `apps/api/src/prefix${index}.ts`,
+        `export const x = (id: string): unknown => ${code};`,
+      ] as const,
+  ),
   ['the console', 'eslint(no-console)', 'apps/api/console.ts', "console.log('x');"],
   ['a file over 300 lines', 'eslint(max-lines)', 'libs/privacy/src/long.ts', 'export {};\n'.repeat(301)],
   [
@@ -191,6 +207,7 @@ const allowed: Readonly<Record<string, string>> = {
     "let id = 0;\nbeforeEach(() => void (id = 0));\nit('opens', () => void (id = 1));\nit('is new', () => expect(id).toBe(0));\n",
   'test/asserted.spec.ts': "it('has a row', () => expect([1].at(0)! + 1).toBe(2));\n",
   'libs/kernel/src/head.ts': "export const [head, ...tail] = [...'abc'];\n",
+  'apps/api/src/other-prefix.ts': 'export const x = (id: string): boolean => /^(sales|roundInvoice)_/.test(id);\n',
   'apps/cli/print.ts': "console.log('x');\n",
   'apps/api/mute-with-reason.ts':
     '// oxlint-disable-next-line no-console -- the one line before the logger exists\nconsole.log(1);\n',
@@ -214,7 +231,7 @@ describe('The linter', () => {
     report.diagnostics.filter(({ filename }) => filename === file).map(({ code }) => code);
 
   it('checks every sample file', () => {
-    expect(report.number_of_files).toBe(Object.keys(files).length);
+    expect(report.number_of_files).toBe([kindTable, ...Object.keys(files)].length);
   });
 
   it.each(forbidden)('refuses %s by the rule %s', (_risk, rule, file) => {

@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { copyFile, mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
+import { cp, mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 
@@ -11,7 +11,11 @@ export interface Tree {
   remove(): Promise<void>;
 }
 
+/** A lint rule reads the prefixes of ids from this file. */
+export const kindTable = 'libs/kernel/src/values/action-kinds.ts';
+
 const configuration = [
+  kindTable,
   'package.json',
   'tsconfig.json',
   'scripts/lint-rules.mjs',
@@ -23,8 +27,7 @@ const configuration = [
 /** Creates a temporary project with these source files, given by their paths. */
 export async function plant(files: Readonly<Record<string, string>>): Promise<Tree> {
   const path = await mkdtemp(join(tmpdir(), 'jointly-architecture-'));
-  await mkdir(join(path, 'scripts'));
-  for (const name of configuration) await copyFile(join(root, name), join(path, name));
+  for (const name of configuration) await cp(join(root, name), join(path, name));
   await symlink(join(root, 'node_modules'), join(path, 'node_modules'), 'junction');
   for (const [name, source] of Object.entries(files)) {
     await mkdir(dirname(join(path, name)), { recursive: true });

@@ -72,6 +72,7 @@ function createGrantTokens<Grant>(key: KeyObject, purpose: string, { write, read
 }
 
 /** Each of these words is written as one byte: its place in this list, from 1. Addresses depend on the order. */
+// oxlint-disable-next-line jointly/no-hand-written-prefix -- the list is part of addresses that were sent out
 const packedWords = ['person_', 'enterprise_', 'mandate_', 'asset_', 'ENTERPRISE'];
 
 const idOrWord = new RegExp(`[0-9a-f]{32}|${packedWords.join('|')}`, 'g');
