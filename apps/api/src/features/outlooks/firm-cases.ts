@@ -7,7 +7,7 @@
 // - INVOICE: their firm is the supplier, and its invoice needs approval, as it does above the `tolerance`.
 // - OWN_PAYMENT: it is a payment of the sender's firm. Two people are enough if another officer enters it.
 // `thirdPersonRuleSchema` has all rules. A "stand-in" is another member's delegate, who approves where no officer can.
-import { difference, flatMapAsync, uniq } from 'es-toolkit';
+import { difference, flatMapAsync, isNotNil, uniq } from 'es-toolkit';
 import {
   applyToFirm,
   associationBook,
@@ -23,7 +23,7 @@ import {
   type ThirdPersonRule,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import type { JsonObject } from '@jointly/kernel';
+import { idFieldOf, listKindsWhere, type JsonObject } from '@jointly/kernel';
 import { findIdsOfWhole } from '../../core/commands/parts';
 import { loadEnterprise } from '../../core/queries/states';
 import { actionStream } from '../../core/rights/permit';
@@ -84,10 +84,19 @@ function listSameFirmCases(
   });
 }
 
+const loadedKinds = listKindsWhere({
+  bulkPurchase: true,
+  orderRound: true,
+  jointSale: true,
+  sharedAsset: true,
+  campaign: true,
+  consortium: false,
+  recordedAction: false,
+});
+
 /** The joint action that the input names, if the viewer keeps its books. */
 async function loadAction(input: JsonObject, viewer: Viewer, models: ReadModels) {
-  const { purchaseId, roundId, saleId, assetId, campaignId, markId } = input;
-  const id = purchaseId ?? roundId ?? saleId ?? assetId ?? campaignId ?? markId;
+  const id = loadedKinds.map((kind) => input[idFieldOf(kind)]).find(isNotNil) ?? input['markId'];
   if (typeof id !== 'string') return undefined;
   return viewer.once(loadAction, id, async () => {
     const stream = actionStream(viewer.association, id);

@@ -1,5 +1,6 @@
 // The viewer chooses the period, the cluster and the kind of joint action whose results are shown. The page's address
 // holds these choices.
+import { actionKindTable, type ActionKind } from '@jointly/kernel';
 import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { lastMomentBefore } from '../../texts/moments';
 import { readPeriod, PeriodForm } from '../../parts/pickers/period';
@@ -79,7 +80,7 @@ const pagesOfKinds = {
   CONSORTIUM: 'consortia',
   JOINT_SALE: 'sales',
   CAMPAIGN: 'campaigns',
-} as const;
+} as const satisfies Record<NonNullable<(typeof actionKindTable)[ActionKind]['enumValue']>, string>;
 
 export const kinds = Object.keys(pagesOfKinds) as (keyof typeof pagesOfKinds)[];
 

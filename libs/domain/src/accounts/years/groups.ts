@@ -1,6 +1,6 @@
 // The groups in which statements show accounts, and by which an accountant numbers them.
 import type { Static } from '@sinclair/typebox';
-import { enumSchema } from '@jointly/kernel';
+import { enumSchema, kindOfCategory } from '@jointly/kernel';
 import { categoryOfAccount, classOfAccount, expenseCategorySchema, incomeCategorySchema } from '../chart';
 
 /** Puts a prefix before each value of an enum, and keeps its description: `DUES` becomes `INCOME_DUES`. */
@@ -78,7 +78,7 @@ function groupOfParty(partyId: string): AccountGroup {
 export function groupOfAccount(account: string): AccountGroup {
   const [name = '', id = ''] = account.split(':');
   // A campaign spends what it is given, so its contributions and grants are no lasting funds.
-  if ((name === 'capital' || name === 'grant') && id === 'campaign') return 'ACTION_INCOME';
+  if ((name === 'capital' || name === 'grant') && kindOfCategory(id) === 'campaign') return 'ACTION_INCOME';
   if (name === 'party') return groupOfParty(id);
   // Only the book's own income and expenses are not in the table. Their groups are named like `EXPENSE_RENT`.
   return groupsByName[name] ?? (`${classOfAccount(account)}_${categoryOfAccount(account)}` as AccountGroup);

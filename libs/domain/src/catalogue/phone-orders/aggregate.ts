@@ -13,12 +13,17 @@ import { isByPhone, rejectLapsedPapers, rejectReplacedPapers, type UnconfirmedCo
 import { isOvertakenBy, withOwnAnswers, type AnsweredAction } from './answers';
 import * as phone from './commands';
 
-const commandsByCategory: Readonly<Record<string, readonly AnyCommandDefinition[]>> = {
+const commandsByCategory: Readonly<Record<string, readonly AnyCommandDefinition[] | undefined>> = {
   bulkPurchase: [phone.MakeCommitmentByPhone, phone.WithdrawFromPurchaseByPhone],
   jointSale: [phone.PromiseToSellByPhone],
   funding: [phone.PledgeByPhone, phone.WithdrawPledgeByPhone],
   sharedAsset: [phone.RequestBookingByPhone],
-} satisfies Partial<Record<ActionKind | 'funding', unknown>>;
+  // A round has its own command for orders by phone.
+  orderRound: undefined,
+  consortium: undefined,
+  campaign: undefined,
+  recordedAction: undefined,
+} satisfies Record<ActionKind | 'funding', unknown>;
 
 /** Promises can't be confirmed after these events. A purchase waits for its orders, and a funding ends its own. */
 const closingEvents = ['SaleContractProposed', 'SaleContracted'];
