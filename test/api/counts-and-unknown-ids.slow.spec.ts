@@ -53,7 +53,7 @@ it('Each argument that takes an id is checked, or has a reason why not', () => {
 test('Every query counts what the viewer may see, and gives no plausible answer for an unknown id', async () => {
   const server = await SpawnedServer.here(freshDirectory(), { JOINTLY_WORK_PER_PERSON: '1000000' });
   afterTest(() => server.discard());
-  const { village, readers, purchaseId, orderedRoundId } = await villageWithSecrets(server);
+  const { village, readers, purchaseId, orderedRoundId, splitId } = await villageWithSecrets(server);
   const { coordinator } = village.by;
   const { enterpriseId } = village.members[0]!;
   await caughtUp(server);
@@ -82,7 +82,7 @@ test('Every query counts what the viewer may see, and gives no plausible answer 
       for (const { name } of idArguments(field).filter(
         (arg) => !/hint|adds|leave/.test(reasonsForNoCheck[arg.name] ?? '') || findIdKind(field.name, arg.name),
       ))
-        for (const id of ['nobody', 'purchase_0123', 'consortium_0123']) {
+        for (const id of ['nobody', 'purchase_0123', 'consortium_0123', 'batch_0123']) {
           const call = writeCall(field, {
             [name]: `"${id}"`,
             first: '5',
@@ -100,7 +100,26 @@ test('Every query counts what the viewer may see, and gives no plausible answer 
     expect(outcomes['null']).toEqual(
       expect.arrayContaining(['reliability.enterpriseId', 'cashBook.book', 'savings.actionId', 'history.id']),
     );
-    expect(outcomes['named']).toEqual(expect.arrayContaining(['jointActions.clusterId', 'logEntries.aboutId']));
+    expect(outcomes['named']).toEqual(
+      expect.arrayContaining(['jointActions.clusterId', 'jointActions.supplierId', 'logEntries.aboutId']),
+    );
+  });
+
+  await step('answers a member alike for a split that it may not see and for one that does not exist', async () => {
+    const outsider = village.members[2]!;
+    const ask = async (call: (id: string) => string | undefined, id: string) => {
+      const { body } = await outsider.by.send(`{ ${call(id)} }`);
+      return JSON.stringify([body.data, body.extensions, body.errors?.[0].message]).replaceAll(id, 'ID');
+    };
+    expect((await outsider.by.ask(`{ node(id: "${splitId}") { id } }`)).node).toBeNull();
+    const own = { enterpriseId: `"${outsider.enterpriseId}"`, first: '5', statuses: '[OPEN]' };
+    for (const field of queries)
+      for (const { name } of idArguments(field).filter((arg) => !(arg.name in own))) {
+        const selection = isLeafType(getNamedType(field.type)) ? '' : '{ __typename }';
+        const call = (id: string) => `${writeCall(field, { ...own, [name]: `"${id}"` }) ?? '__typename'} ${selection}`;
+        const missingId = splitId.replace(/.$/, (last: string) => (last === '0' ? '1' : '0'));
+        expect([field.name, name, await ask(call, splitId)]).toEqual([field.name, name, await ask(call, missingId)]);
+      }
   });
 
   await step('names an unknown type without an error, and nothing else', async () => {
@@ -144,6 +163,17 @@ test('Every query counts what the viewer may see, and gives no plausible answer 
     expect(wrong).toEqual([]);
     // These read events of the log for each entry.
     expect([...uncounted].sort()).toEqual(['explanation', 'history']);
+  });
+
+  await step('does not tell a former member the whole total on the page after the last', async () => {
+    const former = readers['former member']!;
+    const { edges } = (await coordinator.ask('{ bulkPurchases(first: 100) { edges { cursor } } }')).bulkPurchases;
+    const { seen, after } = await former.ask(`{
+      seen: bulkPurchases(first: 100) { nodes { id } }
+      after: bulkPurchases(first: 1, after: "${edges.at(-1).cursor}") { totalCount }
+    }`);
+    expect(seen.nodes.length).toBeLessThan(edges.length);
+    expect(after.totalCount).toBe(seen.nodes.length);
   });
 
   await step('records no look when an auditor only counts', async () => {

@@ -5,11 +5,12 @@ import { sumBy } from 'es-toolkit';
 import { upload, villageWithSecrets } from '../security/permissions/secrets';
 import { markers } from '../security/permissions/markers';
 import { caughtUp } from '../support/harness/caught-up';
-import type { Client } from '../support/harness/client';
+import { eventually, type Client } from '../support/harness/client';
 import { freshDirectory, SpawnedServer } from '../support/harness/spawned-server';
 import { afterTest, step } from '../support/harness/story';
+import { cheeseDelivered } from '../support/scenes/cheese';
 import { flour } from '../support/scenes/flour';
-import { birr, kg, opening } from '../support/scenes/village';
+import { birr, evidence, found, kg, opening } from '../support/scenes/village';
 import { Listener } from './live/listener';
 
 const manual = readFileSync('docs/feed-and-dashboard.md', 'utf8');
@@ -150,4 +151,47 @@ test('A developer builds a live, paged and filtered feed, a member’s history a
       expect(sumBy(savings, Number)).toBeCloseTo(Number(total.saved.amount));
     }
   });
+});
+
+test('A member’s history has each bill once, and does not change when an order moves between its competitors', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 3);
+  const { by, members, supplierId } = village;
+  // The third member orders nothing.
+  const purchaseId = await cheeseDelivered(server, { ...village, members: members.slice(0, 2) });
+  const invoice = (goods: number) => ({
+    purchaseId,
+    supplierId,
+    number: '1',
+    lines: [{ kind: 'GOODS', amount: birr(goods) }],
+    evidence,
+  });
+  const read = async (member: number): Promise<{ summary: string; owed: Entry | null }[]> => {
+    await caughtUp(server);
+    const query = `{ bulkPurchase(id: "${purchaseId}") { myHistory(first: 50) { nodes { summary owed { amount } } } } }`;
+    return (await members[member]!.by.ask(query)).bulkPurchase.myHistory.nodes;
+  };
+  const readBills = (member: number, count: number) =>
+    eventually(
+      async () => (await read(member)).filter(({ owed }) => owed),
+      (bills) => bills.length >= count,
+    );
+
+  const { invoiceId } = await by.treasurer.does('recordInvoice', invoice(100), 'invoiceId');
+  expect(await readBills(0, 1)).toEqual([
+    { summary: expect.stringMatching(/50\.00 ETB.* 2026-03-\d\d \d\d:\d\d/), owed: { amount: '50.00' } },
+  ]);
+  await by.treasurer.doesApproved('recordInvoice', { ...invoice(98), corrects: invoiceId });
+  expect((await readBills(0, 3)).map(({ owed }) => owed!['amount']).sort()).toEqual(['-50.00', '49.00', '50.00']);
+  const before = await read(0);
+  expect(JSON.stringify(before)).not.toContain('settled');
+
+  await readBills(1, 3);
+  const move = { fromEnterpriseId: members[1]!.enterpriseId, enterpriseId: members[2]!.enterpriseId, quantity: kg(2) };
+  const terms = { termsVersion: 1, maximumLandedUnitPrice: birr(11), evidence };
+  await by.coordinator.doesApproved('movePurchaseOrder', { purchaseId, ...move, ...terms });
+  await readBills(2, 1);
+  expect(await read(0)).toEqual(before);
+  expect(JSON.stringify(await read(2))).toMatch(/moved from another member to Presser 2/);
 });

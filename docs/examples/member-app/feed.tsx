@@ -70,7 +70,7 @@ export function Feed() {
 }
 
 function Actions({ actions }: { actions: Page['nodes'] }) {
-  if (actions.length === 0) return <p>No joint actions yet.</p>;
+  if (actions.length === 0) return <p>No joint actions were found.</p>;
   return (
     <ul>
       {actions.map(({ id, title, actionKind, openedAt, stage }) => (

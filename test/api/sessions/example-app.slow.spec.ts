@@ -136,7 +136,7 @@ describeInBrowser('A member who uses the example app on another origin', () => {
     await feed.getByRole('button', { name: 'Older' }).click();
     await feed.getByText('Seed lot 1', { exact: true }).waitFor();
     await feed.getByLabel('Kind').selectOption('Sale');
-    await feed.getByText('No joint actions yet.').waitFor();
+    await feed.getByText('No joint actions were found.').waitFor();
     await phone.getByRole('button', { name: 'Sign out' }).click();
     await phone.getByRole('heading', { name: 'Sign in' }).waitFor();
   });

@@ -41,6 +41,27 @@ const consequences = new Set([
 ]);
 
 /**
+ * The bookkeeping that a member's own history shows. The rest repeats a bill without its tax, or is recorded again for
+ * every member when a competitor's order changes.
+ */
+export const outcomesForMembers = [
+  'BasketDropped',
+  'BookingConfirmed',
+  'BookingDisplaced',
+  'BookingLapsed',
+  'BookingMissed',
+  'BookingPromoted',
+  'CommitmentReleased',
+  'ItemPosted',
+  'PledgeLapsed',
+  'PurchasePartLapsed',
+  'SalePromiseLapsed',
+  'SharesIssued',
+  'SharesRedeemed',
+  'WaitlistLeft',
+];
+
+/**
  * Whether the event reverses an entry because a correction replaces that entry. The id of such a reversal ends in "_0".
  * No other event reports the reversal, so a history must not hide it.
  */

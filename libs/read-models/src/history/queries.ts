@@ -2,6 +2,7 @@
 import { chunk } from 'es-toolkit';
 import { sql } from 'kysely';
 import type { Listed } from '../documents';
+import { outcomesForMembers } from './bookkeeping';
 import { EventQueries } from './event-queries';
 import type { Page, PageRequest } from '../paging';
 import { jsonList, type Reader } from '../reader';
@@ -58,6 +59,7 @@ export class HistoryQueries {
       .select('sequence')
       .where('sequence', 'in', this.aboutBoth(actionId, enterpriseId))
       .where(sql<boolean>`(enterprise = ${enterpriseId} OR +owner = ${account})`)
+      .where(sql<boolean>`("isBookkeeping" = 0 OR type IN (${sql.join(outcomesForMembers)}))`)
       .orderBy('sequence')
       .execute();
     return rows.map(({ sequence }) => sequence);

@@ -7,12 +7,12 @@ import { toOutputType, type FieldType } from '../graphql/types/output';
 /** An argument that clients have to give. An `ID` is checked; for other checks, add class-validator's decorators. */
 export const Arg = (type: FieldType, description: string): PropertyDecorator => declareArg(type, { description });
 
-/** An argument that may be null or absent. The description of a filter begins with "Only those" or "Only what". */
+/** An argument that may be null or absent. The description of a filter begins with "Only". */
 export const OptionalArg = (type: FieldType, description: string): PropertyDecorator =>
   applyDecorators(
     declareArg(type, { description, nullable: true }),
     IsOptional(),
-    Reflect.metadata('isFilter', /^Only (those|what)\b/.test(description)),
+    Reflect.metadata('isFilter', description.startsWith('Only ')),
   );
 
 /** Whether the argument only leaves entries out of a list. */

@@ -65,7 +65,7 @@ export function defineField(parent: Parent, name: string, field: QueryField | Re
     );
   }
   const resolve = isRoot ? askRootQuery(field) : askAboutParent(field);
-  const resolver = createResolver(parent, name, { cost: queryCost, ...field }, withPaging(field, resolve));
+  const resolver = createResolver(parent, name, { cost: queryCost, ...field }, withPaging(field, resolve, isRoot));
   // With these properties, the class is also a `QueryDefinition`.
   const { waitsFor, latest, isAboutViewer, answer } = field;
   return Object.assign(resolver, { waitsFor, latest, isAboutViewer, answer });
@@ -85,7 +85,11 @@ function askAboutParent(query: QueryField): Resolve {
 }
 
 /** A field whose arguments extend `PageArgs` answers with one page. */
-function withPaging({ args: Args, cost = queryCost, isCounted = true }: QueryField, resolve: Resolve): Resolve {
+function withPaging(
+  { args: Args, cost = queryCost, isCounted = true }: QueryField,
+  resolve: Resolve,
+  isRoot: boolean,
+): Resolve {
   const isPaged = Args === PageArgs || Args?.prototype instanceof PageArgs;
   if (!isPaged) return resolve;
   return async (parent, args, request, services) => {
@@ -94,7 +98,8 @@ function withPaging({ args: Args, cost = queryCost, isCounted = true }: QueryFie
     const page = await relayPage(args as PageArgs, read);
     if (!page || typeof page.totalCount === 'number') return page;
     if (isWholeList(page, args as PageArgs)) return { ...page, totalCount: page.edges.length };
-    if (!isCounted) return page;
+    // The cost of a subscription does not cover counting the lists within its answer.
+    if (!isCounted || (request.context.live && !isRoot)) return page;
     const count = once(() => {
       const counting = { ...request, ask: request.askIn({ ...request.context, isCounting: true }) };
       const filter = omit(args as PageArgs, ['last', 'before']);

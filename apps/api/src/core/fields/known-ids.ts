@@ -2,15 +2,21 @@
 // the id of a cluster. The log is asked where it can tell, since a read model may lack what was just recorded.
 import { associationBook } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { streamId, type StreamId } from '@jointly/kernel';
-import { typeOfId } from '../entities/entity-registry';
+import { streamId, systemActor, type StreamId } from '@jointly/kernel';
+import { getEntityQuery, typeOfId } from '../entities/entity-registry';
+import type { UnknownValue } from '../graphql/context';
+import { readKnown } from '../http/fault';
 import { filterAsync } from '../queries/filter-async';
+import { defineQuery } from '../queries/query';
 import { actionStream } from '../rights/permit';
+import type { FieldRequest } from './resolver';
 
-export interface IdKind {
+interface IdKind {
   /** What such an id names, for messages. */
   readonly name: string;
   readonly exists: (id: string, models: ReadModels) => Promise<boolean>;
+  /** Set if the viewer must also be able to see the thing. */
+  readonly isPrivate?: true;
 }
 
 const hasEvents = async (stream: StreamId | undefined, { load }: ReadModels): Promise<boolean> =>
@@ -26,9 +32,9 @@ const inStreams = (name: string, ...categories: readonly string[]): IdKind => ({
   },
 });
 
-const orAssociation = ({ name, exists }: IdKind): IdKind => ({
+const withFixedId = (fixedId: string, { name, exists }: IdKind): IdKind => ({
   name,
-  exists: async (id, models) => id === associationBook || exists(id, models),
+  exists: async (id, models) => id === fixedId || exists(id, models),
 });
 
 /** Runs of dues and opening lists stand in the place of a joint action on bills. They have no stream of their own. */
@@ -47,21 +53,50 @@ const record = inStreams('record', 'recordedAction');
 const idKinds: Readonly<Record<string, IdKind>> = {
   actionId: action,
   agreementId: inStreams('supply agreement', 'supplyAgreement'),
-  book: orAssociation(inStreams('book', 'consortium')),
+  book: withFixedId(associationBook, inStreams('book', 'consortium')),
   clusterId: inStreams('cluster', 'cluster'),
   corrects: record,
   enterpriseId: enterprise,
-  partyId: orAssociation(inStreams('member or supplier', 'enterprise', 'supplier', 'consortium')),
+  partyId: withFixedId(associationBook, inStreams('member or supplier', 'enterprise', 'supplier', 'consortium')),
   partyMemberId: enterprise,
-  personId: inStreams('person', 'person'),
+  personId: withFixedId(systemActor, inStreams('person', 'person')),
   roundIds: inStreams('order round', 'orderRound'),
   supplierId: inStreams('supplier', 'supplier'),
   withdraws: record,
   'history.id': anything,
   'logEntries.aboutId': anything,
   'memberInvoices.enterpriseId': inStreams('member or buyer', 'enterprise', 'supplier'),
-  'proposals.about': anything,
+  'proposals.about': { name: 'thing', exists: async () => true, isPrivate: true },
 };
 
 export const findIdKind = (field: string, argument: string): IdKind | undefined =>
   idKinds[`${field}.${argument}`] ?? idKinds[argument];
+
+type Argument = Omit<UnknownValue, 'message'>;
+
+const idExists = defineQuery({
+  waitsFor: [],
+  // The field itself has checked the viewer's rights.
+  isAboutViewer: () => true,
+  answer: async (_viewer, { field, argument, value }: Argument, models) =>
+    (await findIdKind(field, argument)?.exists(value, models)) ?? true,
+});
+
+/**
+ * Things of these types are known only to a viewer who may see them. The id of a split can be worked out from its
+ * author's, so a member could otherwise count a competitor's splits.
+ */
+const privateTypes = ['RecordedAction', 'Batch'];
+
+export async function isKnownId(id: Argument, { ask, context }: FieldRequest): Promise<boolean> {
+  const type = typeOfId(id.value);
+  const isPrivate = privateTypes.includes(type) || findIdKind(id.field, id.argument)?.isPrivate;
+  try {
+    if (!(await ask(idExists, id))) return false;
+    return !isPrivate || Boolean((await ask(getEntityQuery(type), [id.value]))[0]);
+  } catch (error) {
+    // The field has its answer, so a read model that is behind must not fail it. A subscription tries again instead.
+    if (!context.live && error instanceof Error && readKnown(error)) return true;
+    throw error;
+  }
+}

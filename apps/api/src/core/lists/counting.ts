@@ -9,6 +9,8 @@ import { readKnown } from '../http/fault';
 
 /** The work that one request may spend on counting, in all its lists together. It is 5,000 entries of most lists. */
 const mostWork = 10_000;
+/** A subscription counts again after each write, and is not charged for that. The cost of its field covers this many. */
+const mostInSubscription = 1_000;
 const entriesAtOnce = 250;
 
 type ReadPage = (page: PageArgs) => Promise<Connection<unknown> | null>;
@@ -21,6 +23,8 @@ const allowances = new PerRequest<Promise<number>>();
  * @param costOfPage the cost of the list's field, which covers 100 entries
  */
 export function countEntries(read: ReadPage, costOfPage: number, context: RequestContext): Promise<number | null> {
+  // Its faults are passed on, since a count that is null for a moment would show that somebody has written.
+  if (context.live) return countUpTo(mostInSubscription, read);
   const costOfEntry = Math.max(2, costOfPage / 100);
   const allowance = allowances.get(context) ?? Promise.resolve(mostWork);
   const spend = (entries: number) => context.spend?.(entries * costOfEntry);
@@ -33,7 +37,7 @@ export function countEntries(read: ReadPage, costOfPage: number, context: Reques
   return count;
 }
 
-async function countUpTo(most: number, read: ReadPage, spend: (entries: number) => void): Promise<number | null> {
+async function countUpTo(most: number, read: ReadPage, spend?: (entries: number) => void): Promise<number | null> {
   let count = 0;
   let after: string | null = null;
   // An auditor's pages can be short, so each page that has a successor counts as full here.
@@ -41,7 +45,7 @@ async function countUpTo(most: number, read: ReadPage, spend: (entries: number) 
     const page = await read({ first: entriesAtOnce, after });
     if (!page) return null;
     count += page.edges.length;
-    spend(page.edges.length);
+    spend?.(page.edges.length);
     if (!page.pageInfo.hasNextPage) return count;
     after = page.pageInfo.endCursor;
     await nextTurn();

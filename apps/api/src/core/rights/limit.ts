@@ -147,7 +147,8 @@ export async function limitedTo(
   }
   if (isConnection(answer)) {
     const edges = await filterAsync(answer.edges, ({ node }) => isOpen(node));
-    const isWhole = edges.length === answer.edges.length && !edges.some(({ node }) => hasId(node) && thinsOut(node));
+    const mayCountClosed = edges.length === 0 || edges.some(({ node }) => hasId(node) && thinsOut(node));
+    const isWhole = edges.length === answer.edges.length && !mayCountClosed;
     return isWhole ? answer : { edges, nodes: edges.map(({ node }) => node), pageInfo: answer.pageInfo };
   }
   if (await isOpen(answer)) return answer;

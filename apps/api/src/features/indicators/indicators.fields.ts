@@ -152,7 +152,8 @@ export const reliability = defineField('Query', 'reliability', {
 
 /** GraphiQL searches only names, so a description alone would not lead anybody from "trust" to `reliability`. */
 export const trust = defineField('Query', 'trust', {
-  description: 'Another name for `reliability`, which is how Jointly measures trust in an enterprise.',
+  description:
+    'Another name for `reliability`, which is how Jointly measures trust in an enterprise. For the trust in all members, read `kept` in `results`.',
   type: reliabilityShape,
   args: ReliabilityArgs,
   cost: 100,

@@ -64,8 +64,9 @@ export const jointActions = defineField('Query', 'jointActions', {
 
 export const jointActionsChanged = defineField('Subscription', 'jointActionsChanged', {
   description:
-    'A page of `jointActions`, for a live feed. It is sent at once, and again whenever a selected field changes for the viewer, such as when a new joint action is opened.',
+    'A page of `jointActions`, for a live feed. It is sent at once, and again whenever a selected field changes for the viewer, such as when a new joint action is opened. Its `totalCount` is null above 1,000.',
   ...listField,
+  cost: 1_000,
 });
 
 /** Whether a joint action passes the filters. The filter `supplierId` is applied separately. */
