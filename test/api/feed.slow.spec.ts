@@ -75,11 +75,9 @@ test('A developer builds a live, paged and filtered feed, a member’s history a
   });
 
   await step('hears of a new joint action only as far as the list would show it, and nothing of a rival', async () => {
-    const [officer, member, former] = [
-      await listen('coordinator@village'),
-      await listen('delegate0@village'),
-      await listen('delegate3@village', { first: 1 }),
-    ];
+    const officer = await listen('coordinator@village');
+    const member = await listen('delegate0@village');
+    const former = await listen('delegate3@village', { first: 1 });
     for (const heard of [officer, member, former]) await heard.message();
     const startsWith = (title: string) => (page: { nodes: Entry[] }) => page.nodes[0]?.['title'] === title;
     await coordinator.does('recordJointAction', flour(village, { title: 'Not approved', happenedAt: '2026-01-02' }));

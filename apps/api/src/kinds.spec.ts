@@ -19,6 +19,7 @@ it('A search over all kinds of joint action finds an old match behind 1,500 newe
       return Promise.resolve(pageToConnection({ entries: rest.slice(0, first), hasNextPage: rest.length > first }));
     });
   }
-  const { nodes } = await jointActions.answer({} as never, { first: 5, stages: ['RUNNING'] }, {} as never);
+  const coordinator = { roles: ['COORDINATOR'] } as never;
+  const { nodes } = await jointActions.answer(coordinator, { first: 5, stages: ['RUNNING'] }, {} as never);
   expect(nodes.map(({ id }) => id)).toEqual(['purchase_old', 'asset_older']);
 });

@@ -49,7 +49,8 @@ it('Every object within an entity, a page or a payload has an id, except the typ
         'Appointment HiddenRows ListedMembers PageInfo PriceListNote PriceListQuestion PriceListRemark Query UserError',
       'Lines of a document that never changes':
         'ArticleChange ArticleSection BatchLine EditedRow FreeLine InvoiceLine MemberInvoiceLine MemberInvoiceTax OfferCharge PutAside SkippedOccurrence SupplyTerms',
-      'Records that are only added to': 'CashBookLine GatePrices JournalEntry LogEntry ReadingCorrection StatementLine',
+      'Records that are only added to':
+        'CashBookLine GatePrices JournalEntry LogEntry OwnHistoryEntry ReadingCorrection StatementLine',
       'Lists that are replaced as a whole':
         'BidderAnswer CollectionPlace LawRule RecordedOutlay RecordedPart RecordedRow RoundExtra StatutesRule SuggestionAnswer',
       'Figures that are computed':

@@ -21,6 +21,7 @@ import {
   type Resolve,
   type Signature,
 } from './resolver';
+import { withKnownValues } from './unknown-values';
 
 /** The arguments that `answer` gets. Unless the field is on a root type, they include the `id` of its parent. */
 type QueryArgs<ParentType, Args> = ParentType extends string ? Args : Args & Identified;
@@ -59,13 +60,14 @@ export function defineField<ParentType extends Parent, Answer extends object | b
 ): Type & QueryDefinition<QueryArgs<ParentType, Args>, Answer>;
 export function defineField(parent: Parent, name: string, field: QueryField | ResolvedField<object, Provided[]>): Type {
   const isRoot = typeof parent === 'string';
-  if ('resolve' in field) {
-    return createResolver(parent, name, field, (document, args, request, services) =>
+  const create = (signature: Parameters<typeof createResolver>[2], resolve: Resolve) =>
+    createResolver(parent, name, signature, withKnownValues(parent, name, signature, resolve));
+  if ('resolve' in field)
+    return create(field, (document, args, request, services) =>
       field.resolve(isRoot ? args : document, request, ...services),
     );
-  }
   const resolve = isRoot ? askRootQuery(field) : askAboutParent(field);
-  const resolver = createResolver(parent, name, { cost: queryCost, ...field }, withPaging(field, resolve, isRoot));
+  const resolver = create({ cost: queryCost, ...field }, withPaging(field, resolve, isRoot));
   // With these properties, the class is also a `QueryDefinition`.
   const { waitsFor, latest, isAboutViewer, answer } = field;
   return Object.assign(resolver, { waitsFor, latest, isAboutViewer, answer });

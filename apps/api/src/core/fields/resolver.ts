@@ -8,7 +8,6 @@ import type { RequestContext } from '../graphql/context';
 import type { Interface } from '../graphql/types/interfaces';
 import { toOutputType, type FieldType } from '../graphql/types/output';
 import { checkArguments } from './check-arguments';
-import { withKnownValues } from './unknown-values';
 import { READ_MODELS } from '../installation/tokens';
 import { Queries } from '../queries/queries.service';
 import type { Ask } from '../queries/query';
@@ -35,7 +34,7 @@ export interface Signature<Args> {
   /** For a plain list that is costly to answer whole: the default and the largest value of its argument `first`. */
   readonly pageSize?: number;
   /** False for a connection that must not be read to its end for `totalCount`, since each entry takes much work. */
-  readonly isCounted?: false;
+  readonly isCounted?: boolean;
   /** Set if the value is stored encrypted. Clients get its plain text. */
   readonly sealed?: true | undefined;
   readonly guard?: Type<CanActivate>;
@@ -70,7 +69,6 @@ export function createResolver(
 ): Type {
   const { args: Args, cost, sealed, pageSize, guard, inject = [] } = field;
   const parentType = typeof parent === 'string' ? undefined : (toOutputType(parent) as Type);
-  const checkedResolve = withKnownValues(parent, name, field, resolve);
   const resolverDecorator = parentType ? nest.Resolver(() => parentType) : nest.Resolver();
 
   @resolverDecorator
@@ -81,7 +79,7 @@ export function createResolver(
     constructor(queries: Queries, models: AllReadModels, ...services: unknown[]) {
       const askIn: FieldRequest['askIn'] = (context) => (query, queryArgs) => queries.ask(context, query, queryArgs);
       this.#resolve = (document, args, context) =>
-        checkedResolve(document, args, { context, models, ask: askIn(context), askIn }, services);
+        resolve(document, args, { context, models, ask: askIn(context), askIn }, services);
     }
 
     /** The class and its method have the field's name, so that stack traces show it. */

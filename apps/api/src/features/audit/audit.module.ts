@@ -3,6 +3,7 @@ import { collectFields } from '../../core/fields/define-field';
 import * as accessFields from './access.fields';
 import * as auditFields from './audit.fields';
 import * as logFields from './log.fields';
+import * as ownHistoryFields from './own-history.fields';
 import * as periodFields from './period.fields';
 import * as permitsFields from './permits.fields';
 import * as replayFields from './replay.fields';
@@ -15,6 +16,7 @@ import * as traceFields from './trace.fields';
     accessFields,
     auditFields,
     logFields,
+    ownHistoryFields,
     periodFields,
     permitsFields,
     replayFields,

@@ -8,7 +8,6 @@ import { comingUp } from './coming-up.fields';
 import { dismissedIds, setReminder } from './dismissals.fields';
 import * as jointActionFields from './joint-action.fields';
 import { readModelsOfKinds } from './kinds';
-import * as ownHistoryFields from './own-history.fields';
 import * as summaryFields from './summary.fields';
 import * as viewerActionsFields from './viewer-actions.fields';
 
@@ -27,7 +26,7 @@ const actionsShownTo: typeof nodesShownTo = (viewer, ids, models) =>
 @Module({
   providers: [
     setReminder,
-    ...collectFields(jointActionFields, summaryFields, ownHistoryFields, viewerActionsFields, {
+    ...collectFields(jointActionFields, summaryFields, viewerActionsFields, {
       comingUp,
       dismissedIds,
     }),

@@ -15,9 +15,9 @@ import { JointAction } from '../../core/graphql/types/interfaces';
 import { forbidden } from '../../core/http/fault';
 import { withNodes } from '../../core/lists/paging';
 import { pageOfAll } from '../../core/lists/sorting';
-import { happenedAt } from '../audit/event-content';
-import { findEventByNumber, loadSurroundings, requireEvent } from '../audit/log-entries';
-import { logEntryShape } from '../audit/log-entry-shapes';
+import { happenedAt } from './event-content';
+import { findEventByNumber, loadSurroundings, requireEvent } from './log-entries';
+import { logEntryShape } from './log-entry-shapes';
 
 const { type, recordedAt } = logEntryShape.properties;
 
