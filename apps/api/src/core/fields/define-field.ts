@@ -100,8 +100,9 @@ function withPaging(
     const page = await relayPage(args as PageArgs, read);
     if (!page || typeof page.totalCount === 'number') return page;
     if (isWholeList(page, args as PageArgs)) return { ...page, totalCount: page.edges.length };
-    // The cost of a subscription does not cover counting the lists within its answer.
-    if (!isCounted || (request.context.live && !isRoot)) return page;
+    // The console's pages would rather be quick, and a subscription's cost does not cover the lists within its answer.
+    const { isPage, live } = request.context;
+    if (!isCounted || isPage || (live && !isRoot)) return page;
     const count = once(() => {
       const counting = { ...request, ask: request.askIn({ ...request.context, isCounting: true }) };
       const filter = omit(args as PageArgs, ['last', 'before']);

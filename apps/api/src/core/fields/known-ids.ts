@@ -1,5 +1,6 @@
 // Says whether the id in an argument names something. The argument's name says what it has to be: `clusterId` must be
 // the id of a cluster. The log is asked where it can tell, since a read model may lack what was just recorded.
+import { LRUCache } from 'lru-cache';
 import { associationBook } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { streamId, systemActor, type StreamId } from '@jointly/kernel';
@@ -88,12 +89,20 @@ const idExists = defineQuery({
  */
 const privateTypes = ['RecordedAction', 'Batch'];
 
+/** Nothing leaves the log, so an id that a person has been told to exist needs no second check. */
+const confirmedIds = new LRUCache<string, true>({ max: 10_000 });
+
 export async function isKnownId(id: Argument, { ask, context }: FieldRequest): Promise<boolean> {
+  const { holder, association = holder.session?.association } = context;
+  const key = [holder.issuer, holder.subject, association, id.field, id.argument, id.value].join(' ');
+  if (confirmedIds.has(key)) return true;
   const type = typeOfId(id.value);
   const isPrivate = privateTypes.includes(type) || findIdKind(id.field, id.argument)?.isPrivate;
   try {
     if (!(await ask(idExists, id))) return false;
-    return !isPrivate || Boolean((await ask(getEntityQuery(type), [id.value]))[0]);
+    if (isPrivate) return Boolean((await ask(getEntityQuery(type), [id.value]))[0]);
+    confirmedIds.set(key, true);
+    return true;
   } catch (error) {
     // The field has its answer, so a read model that is behind must not fail it. A subscription tries again instead.
     if (!context.live && error instanceof Error && readKnown(error)) return true;

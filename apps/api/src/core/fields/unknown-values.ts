@@ -2,7 +2,7 @@
 // An unknown id makes the field null. An unknown value of a filter leaves the list as it is, since programs rely on
 // getting a list, and is named in `extensions.unknownValues`.
 import type { Type } from '@nestjs/common';
-import { sortBy, uniq, uniqBy } from 'es-toolkit';
+import { memoize, sortBy, uniq, uniqBy } from 'es-toolkit';
 import type { RequestContext, UnknownValue } from '../graphql/context';
 import { notFound } from '../http/fault';
 import { isFilter } from './arg-decorators';
@@ -19,7 +19,7 @@ export function withKnownValues(parent: Parent, name: string, field: Signature<o
   const { args: Args, knownValues = {} } = field;
   if (!Args || parent === 'Mutation') return resolve;
   const canBeNull = parent === 'Query' || field.nullable === true;
-  const isChecked = (argument: string) => argument in knownValues || findIdKind(name, argument) !== undefined;
+  const isChecked = memoize((argument: string) => argument in knownValues || findIdKind(name, argument) !== undefined);
 
   async function check(given: readonly Given[], answer: unknown, request: FieldRequest): Promise<unknown> {
     if (answer === null || answer === undefined || request.context.past) return answer;
@@ -39,11 +39,13 @@ export function withKnownValues(parent: Parent, name: string, field: Signature<o
 }
 
 function listGiven(field: string, args: object, isChecked: (argument: string) => boolean): Given[] {
-  return Object.entries(args).flatMap(([argument, given]: [string, unknown]) => {
-    if (!given || !isChecked(argument)) return [];
-    const values = uniq([given].flat()).slice(0, mostValues);
-    return values.map((value) => ({ field, argument, value: value as string }));
-  });
+  const given: Given[] = [];
+  for (const [argument, sent] of Object.entries(args) as [string, string | string[] | null][]) {
+    if (!sent || !isChecked(argument)) continue;
+    const values = Array.isArray(sent) ? uniq(sent).slice(0, mostValues) : [sent];
+    for (const value of values) given.push({ field, argument, value });
+  }
+  return given;
 }
 
 /** Undefined if the answer is no list. */
