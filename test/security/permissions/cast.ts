@@ -88,6 +88,7 @@ export async function castFor(server: SpawnedServer, roles: readonly string[]) {
     roundId,
     agreementId,
     priceListId,
+    supplierId: village.supplierId,
     partyId: enterpriseId,
     memberId: enterpriseId,
     fromEnterpriseId: enterpriseId,
@@ -114,6 +115,7 @@ export async function castFor(server: SpawnedServer, roles: readonly string[]) {
     // The `id` arguments of queries, by the name of the query.
     sharedAsset: assetId,
     booking: bookingId,
+    lineActions: bookingId,
     bookingSeries: seriesId,
     bulkPurchase: purchaseId,
     network: networkId,

@@ -59,7 +59,9 @@ async function listWronglyRefused(role: string, client: Client, named: Named): P
   // The table's consortium has been called off, so that this mutation is refused before the office is checked.
   const drafts = difference(listPermitted(role), ['makeOfficerDecision'] as const).flatMap((mutation) => {
     const fields = Object.keys(named).filter((field) => findField(mutation, field) && !mutation.endsWith('LostPhone'));
-    return [[], fields.map((field) => ({ field, id: named[field] }))].map((ids) => ({ mutation, ids }));
+    // A mutation for a record's payer has a record of its own in the table, and here.
+    const idOf = (field: string) => (field === 'recordId' && named[mutation]) || named[field];
+    return [[], fields.map((field) => ({ field, id: idOf(field) }))].map((ids) => ({ mutation, ids }));
   });
   const question = 'query ($drafts: [DraftInput!]) { outlooks(drafts: $drafts) { refusal { code } } }';
   const refused: string[] = [];
