@@ -74,6 +74,15 @@ test('A developer builds a live, paged and filtered feed, a member’s history a
     expect((await (await listen('coordinator@village', { n: 100 }, live)).ending()).message).toMatch(/could cost/);
   });
 
+  await step('filters a subscription by a date, and is told of a date that does not exist', async () => {
+    const query = 'subscription ($end: DateTime) { jointActionsChanged(first: 9, end: $end) { totalCount } }';
+    const until = (end: string) => listen('delegate1@village', { end }, query);
+    const { length } = await list(rival!.by, 'end: "2026-01-03"');
+    expect(length).toBeGreaterThan(0);
+    expect(await (await until('2026-01-03')).message()).toEqual({ totalCount: length });
+    expect((await (await until('2026-02-30')).ending()).message).toMatch(/A DateTime is/);
+  });
+
   await step('hears of a new joint action only as far as the list would show it, and nothing of a rival', async () => {
     const officer = await listen('coordinator@village');
     const member = await listen('delegate0@village');

@@ -69,6 +69,11 @@ const places: Named = {
   Booking: 'sharedAssets(first: 1) { nodes { bookings(first: 2) { nodes { * } } } }',
 };
 
+/** A subscription that takes a date has the arguments and the answer of a query, which is tried in its place. */
+const parents = Object.values(schema.getTypeMap())
+  .filter(isObjectType)
+  .filter(({ name }) => name !== 'Subscription');
+
 const ownerByType: Named = { Consortium: 'consortiumId', SharedAsset: 'assetId', Booking: 'assetId' };
 
 /** Lists values of an input that each have one wrong date or period. The list is empty if it takes no date. */
@@ -158,7 +163,7 @@ export async function tryWrongDates(url: string, tokens: readonly string[], trie
     const send: Send = async (query, variables) =>
       (await requestJson(`${url}/graphql`, headers, { query, variables })).body as Answer;
     const ids = await findIds(send);
-    for (const parent of Object.values(schema.getTypeMap()).filter(isObjectType))
+    for (const parent of parents)
       for (const field of Object.values(parent.getFields()))
         if (isNew(describeCase(parent.name, field, ids)))
           outcomes.push(...(await tryField(send, parent.name, field, ids, triesAll)));
