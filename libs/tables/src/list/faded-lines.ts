@@ -1,5 +1,6 @@
 import type { Faded } from '../faded';
-import type { ListLine, ListTable } from './table';
+import type { ListLine } from './line';
+import type { ListTable } from './table';
 
 /**
  * Adds a warning to each imported line that has a "faded" cell, which is struck through or grey. People mark outdated

@@ -5,7 +5,8 @@ import type { ListChoices } from '../choices';
 import type { Columns } from '../headings';
 import type { Reading } from './reading';
 import type { Report } from './report';
-import type { ListLine, ListTable } from './table';
+import type { ListLine } from './line';
+import type { ListTable } from './table';
 
 /**
  * `Meaning`: the keys of its headings. `Value`: what a row is read as. `Known`: plain data that the caller supplies, such
@@ -24,7 +25,7 @@ export interface ListKind<Meaning extends string, Value, Known, Summary = undefi
   readonly several?: readonly Meaning[];
   /**
    * The meanings for which the person can give one value for all rows, such as the rate of tax. That value is the
-   * answer to the question `ALL:<meaning>`. It is ignored if the table has a column with the meaning.
+   * answer to the question `ALL:<meaning>`. If a column has the meaning, the value fills only its empty cells.
    */
   readonly constants?: readonly Meaning[];
   /**
@@ -41,6 +42,13 @@ export interface ListKind<Meaning extends string, Value, Known, Summary = undefi
    * row above.
    */
   readonly countsOnce?: readonly Meaning[];
+  /** What the person can say about a group of rows, besides leaving it out. See groups.ts. */
+  readonly groups?: {
+    /** Such as IN and OUT for payments. A row's reader finds the person's answer in `line.choice`. */
+    readonly options: readonly string[];
+    /** Whether no column says which option holds for a row, as in a price list without units. */
+    isUnclear(table: ListTable<Meaning>): boolean;
+  };
   /** Whether the tables of all sheets are read. Otherwise the other sheets are only named. */
   readonly readsAllSheets?: boolean;
   /** Reads a text that is no table. Undefined if it is none of the kind's own formats. */

@@ -3,7 +3,8 @@ import { textIn } from '../cell';
 import { askAboutUnclearColumns, listUsedColumns } from './columns';
 import type { ListKind } from './kind';
 import { Unanswered, unlessUnanswered } from './report';
-import { endOfLine, type ListLine, type ListTable } from './table';
+import { endOfLine, type ListLine } from './line';
+import type { ListTable } from './table';
 
 /** What spreadsheets show for a formula that failed, in any language: #DIV/0!, #NAME?, #N/A, Err:502. */
 const failedFormula = /^(?:#[¡¿]?[\p{Lu}\d/_.]+[!?]|#N[/.]?[ABDV]\.?|Err:\d{3})$/u;
@@ -19,7 +20,7 @@ export function readLines<Meaning extends string, Value, Known>(
   known: Known,
 ): void {
   // `readLine` is undefined if a question about the whole table is open.
-  const readLine = unlessUnanswered(() => kind.rowReader(table, known));
+  const readLine = table.hasOpenGroup ? undefined : unlessUnanswered(() => kind.rowReader(table, known));
   // A fault, such as two tables side by side, says more than a question about their columns.
   const hasColumnQuestion = table.report.faults.length === 0 && askAboutUnclearColumns(kind, table);
   if (hasColumnQuestion || !readLine) {

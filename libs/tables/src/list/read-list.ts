@@ -5,21 +5,23 @@
 // again with the `answers` so far. The steps store their results on the tables' lines, such as each line's `value`.
 import { range, sumBy } from 'es-toolkit';
 import { textIn } from '../cell';
-import { describeColumns } from '../choices';
+import { columnName, describeColumns } from '../choices';
 import type { EncodingName } from '../decoded';
 import { readSheets, type Sheets } from '../sheets';
 import { askAboutUnclearColumns, noteUnusedColumns, listUsedColumns } from './columns';
 import { askAgainForEncoding, describeEncoding } from './encoding';
 import { doubtFaded } from './faded-lines';
+import { applyGroupChoices, listGroupColumns } from './groups';
 import type { ListKind, Sums, TakenLine } from './kind';
-import { hashLayout } from './layout';
+import { hashLayout, haveSameHeadings } from './layout';
 import { fillMerged } from './merged';
 import type { ListRow, ListToRead, Reading } from './reading';
 import { readLines } from './read-lines';
 import { Report, unlessUnanswered } from './report';
 import { calculateShapes } from './shapes';
 import { findAmount, listAllLines } from './sums';
-import type { ListLine, ListTable } from './table';
+import type { ListLine } from './line';
+import type { ListTable } from './table';
 import { findMissingMeaning, prepareTables, type Corrections } from './tables';
 import { checkTotals } from './total-rows';
 import { askAboutMissingSource, noteHidden, noteTitle, tablesToRead } from './unread';
@@ -41,7 +43,7 @@ async function readInEncoding<Meaning extends string, Value, Known, Summary>(
   encoding: EncodingName | undefined,
 ): Promise<Reading<Value, Summary>> {
   const { content, known, choices = {} } = list;
-  const report = new Report(choices.answers, [], kind.isUnattended?.(known));
+  const report = new Report(choices.answers, undefined, kind.isUnattended?.(known));
   // A kind can have formats of its own that are no tables. If reading one raises a question, the list has no rows yet.
   const readOwnFormat = (text: string) => {
     const ownReading = unlessUnanswered(() => kind.ownFormat?.(text, known, report));
@@ -98,7 +100,7 @@ function readTables<Meaning extends string, Value, Known, Summary>(
   }
   const tables = lacksChosenSource ? [] : tablesToRead(kind, foundTables, main, source);
   askAboutUnusedColumns(kind, tables, main, list.known);
-  for (const table of tables) readTable(kind, table, workbook, list.known);
+  for (const table of tables) readTable(kind, table, haveSameHeadings(table, main), workbook, list.known);
   const takenLines = tables.flatMap(({ lines }) => lines.filter(({ value }) => value !== undefined));
   const summary = kind.check?.(takenLines as TakenLine<Meaning, Value>[], list.known, report);
   const summedTables = tables.map((table) => setAmounts(table, kind.sums?.(table, list.known)));
@@ -119,6 +121,7 @@ function readTables<Meaning extends string, Value, Known, Summary>(
     columns: describeColumns(main, (index) =>
       kind.meanings.find((candidate) => main.columns[candidate]?.includes(index)),
     ),
+    groupColumns: report.isUnattended ? [] : listGroupColumns(main).map(columnName),
     source,
     hidden,
     layout,
@@ -135,15 +138,17 @@ function setAmounts(table: ListTable<string>, sums: Sums<string> | undefined) {
 /** A row of separators or dashes has no content. */
 const hasContent = ({ cells }: Pick<ListRow<unknown>, 'cells'>): boolean => /[\p{L}\p{N}]/u.test(cells.join(''));
 
-/** Reads the lines of a table, with regard to the merged and the faded cells of its sheet. */
+/** Reads the lines of a table, with regard to its groups, and to the merged and the faded cells of its sheet. */
 function readTable<Meaning extends string, Value, Known>(
   kind: ListKind<Meaning, Value, Known, unknown>,
   table: ListTable<Meaning>,
+  isLikeMain: boolean,
   { sheets }: Sheets,
   known: Known,
 ): void {
   const { merged, faded } = sheets.find(({ name }) => name === table.sheet) ?? {};
   if (merged) fillMerged(kind, table, merged);
+  applyGroupChoices(kind, table, isLikeMain);
   readLines(kind, table, known);
   if (faded) doubtFaded(table, listUsedColumns(kind, table), faded);
 }
@@ -186,13 +191,14 @@ function toListRows<Meaning extends string, Value, Known>(
   const shapes = findShapesByRow(kind, table);
   return (listAllLines(table) as ListLine<Meaning, Value>[])
     .filter(({ status, value }) => status !== 'TAKEN' || value !== undefined)
-    .map(({ row, place, status, value, amount, remarks, cells }) => ({
+    .map(({ row, place, status, value, amount, remarks, asked, cells }) => ({
       place,
       status,
       value,
       amount,
       shape: shapes.get(row),
       remarks,
+      asked: [...asked],
       cells,
       used,
       headings: table.heading.cells,

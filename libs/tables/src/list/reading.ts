@@ -56,6 +56,8 @@ export interface ListRow<Value> {
   readonly shape?: string | undefined;
   /** Why it is not taken, or else what is doubtful. */
   readonly remarks: readonly Remark[];
+  /** The codes of the questions on whose answers the row depends. */
+  readonly asked?: readonly string[];
   readonly cells: readonly Cell[];
   /** The headings of its table. Absent if the list is no table, and its rows can't be corrected. */
   readonly headings?: readonly Cell[];
@@ -101,6 +103,8 @@ export interface Reading<Value, Summary = undefined> {
   readonly lineCount?: number;
   /** The columns of the first table. */
   readonly columns: readonly ListColumn[];
+  /** The letters of the columns with few different texts, by which a person can group the rows. */
+  readonly groupColumns?: readonly string[];
   /** Absent if the list is no table. */
   readonly source?: Source;
   /** Absent unless the list is a text file that is not valid Unicode. */

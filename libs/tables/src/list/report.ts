@@ -44,6 +44,9 @@ export class Report {
   /** How the figures were read that have two possible values, such as "1.250". */
   readonly ambiguousFigures = new Map<Cell, { value: string; isNegative: boolean }>();
 
+  /** Whether a list with the same headings was imported before. */
+  readonly isKnownLayout: boolean;
+
   private readonly answers;
 
   /**
@@ -52,9 +55,10 @@ export class Report {
    */
   constructor(
     answers: Answers = [],
-    private earlierAnswers: Answers = [],
+    private earlierAnswers?: Answers,
     readonly isUnattended = false,
   ) {
+    this.isKnownLayout = earlierAnswers !== undefined;
     // Of two answers to one question, the first counts.
     this.answers = new Map(answers.toReversed().map(({ question, answer }) => [question, answer]));
   }
@@ -88,12 +92,12 @@ export class Report {
 
   /** What the person said about an earlier list. */
   earlier(code: string): string | undefined {
-    return this.earlierAnswers.find(({ question }) => question === code)?.answer;
+    return this.earlierAnswers?.find(({ question }) => question === code)?.answer;
   }
 
   /** Discards the answer for an earlier list, if that answer does not fit this list. */
   forget(code: string): void {
-    this.earlierAnswers = this.earlierAnswers.filter(({ question }) => question !== code);
+    this.earlierAnswers = this.earlierAnswers?.filter(({ question }) => question !== code);
   }
 
   /** Asks a question even if it was answered, since that answer did not settle it. */

@@ -1,0 +1,106 @@
+// The person can say how whole groups of rows are read, such as "all rows with TRUE in column D are sold by the
+// kilogram". That choice outweighs every word in the file. A program is never asked, but can send the same answers:
+// - `GROUP_BY` names the column whose texts form the groups, such as "D", or is NONE.
+// - `GROUP:D:true` has the choice for one group.
+// - `ROW_IS:6` has the choice for row 6 alone.
+import { partition, range, uniq } from 'es-toolkit';
+import { columnIndex, columnName } from '../choices';
+import { listUsedColumns } from './columns';
+import type { ListKind } from './kind';
+import type { ListLine } from './line';
+import type { ListTable } from './table';
+
+type Kind<Meaning extends string> = Pick<ListKind<Meaning, unknown, unknown>, 'meanings' | 'needs' | 'groups'>;
+
+/** A column with more different texts is not offered. */
+const mostGroups = 12;
+/** An unused column with this few texts, such as yes and no, may be there to tell rows apart. */
+const mostTellingGroups = 3;
+/** A later list can have more texts in a remembered column. Beyond this many, the column forms no groups. */
+const mostAskedGroups = 100;
+const mostColumns = 200;
+
+const toGroupKey = (line: ListLine<string>, column: number): string => line.text(column).toLowerCase().slice(0, 60);
+
+/** Counts the different texts of a column, and stops once there are more than `most`. */
+function countGroups(table: ListTable<string>, column: number, most = mostGroups): number {
+  const keys = new Set<string>();
+  for (const line of [...table.lines, ...table.leftOut]) {
+    if (!line.isTotal) keys.add(toGroupKey(line, column));
+    if (keys.size > most) break;
+  }
+  return keys.size;
+}
+
+/** Lists the indexes of the columns by which the person can group the rows. */
+export function listGroupColumns(table: ListTable<string>): number[] {
+  const width = table.heading.cells.length || (table.lines[0]?.cells.length ?? 0);
+  return range(Math.min(width, mostColumns)).filter((column) => {
+    const count = countGroups(table, column);
+    return count > 1 && count <= mostGroups;
+  });
+}
+
+/** Lists the unused columns that have a few repeated words, or only 0 and 1. */
+function listTellingColumns<Meaning extends string>(kind: Kind<Meaning>, table: ListTable<Meaning>): number[] {
+  const usedColumns = listUsedColumns(kind, table);
+  return listGroupColumns(table).filter((column) => {
+    const count = countGroups(table, column);
+    const hasFewTexts = count <= mostTellingGroups && count < table.lines.length;
+    return hasFewTexts && !usedColumns.includes(column) && table.hasMostly(column, (text) => /^\D+$|^[01]$/.test(text));
+  });
+}
+
+/**
+ * Returns the index of the column that forms the groups. The person has to say so only for a new layout that leaves
+ * something unclear which an unused column could tell.
+ */
+function chooseGroupColumn<Meaning extends string>(kind: Kind<Meaning>, table: ListTable<Meaning>) {
+  const { report } = table;
+  const given = report.given('GROUP_BY');
+  const mayBeTold = !report.isUnattended && !report.isKnownLayout && kind.groups?.isUnclear(table);
+  const tellingColumns = mayBeTold ? listTellingColumns(kind, table) : [];
+  if (!given && tellingColumns.length === 0) return undefined;
+  const options = [...listGroupColumns(table), ...tellingColumns].map(columnName);
+  const text = tellingColumns.map((column) => table.headingOf(column) || columnName(column)).join(', ');
+  const givenColumn = given && /^[A-Z]{1,2}$/.test(given) ? [given] : [];
+  const answer = report.ask('GROUP_BY', uniq(['NONE', ...options, ...givenColumn]), { text: text.slice(0, 300) });
+  if (!answer || answer === 'NONE') return undefined;
+  const column = columnIndex(answer);
+  return countGroups(table, column, mostAskedGroups) <= mostAskedGroups ? column : undefined;
+}
+
+/** Asks how the group of a line is read. Nothing is proposed if the list itself leaves that unclear. */
+function askAboutGroup(line: ListLine<string>, column: number, options: readonly string[], isUnclear: boolean) {
+  const { table } = line;
+  const code = `GROUP:${columnName(column)}:${toGroupKey(line, column)}`;
+  const heading = table.headingOf(column) || columnName(column);
+  const values = { row: line.place, heading, text: line.text(column).slice(0, 60) };
+  line.asked.add(code);
+  return table.report.ask(code, [...options, 'AS_READ', 'LEAVE_OUT'], values, isUnclear ? undefined : 'AS_READ');
+}
+
+/**
+ * Gives each line the `choice` that the person made for it or its group, and moves the groups that are left out to the
+ * table's `leftOut`.
+ * @param isLikeMain whether the table has the main table's headings, to which the column of the groups refers
+ */
+export function applyGroupChoices<Meaning extends string>(
+  kind: Kind<Meaning>,
+  table: ListTable<Meaning>,
+  isLikeMain: boolean,
+): void {
+  const options = kind.groups?.options ?? [];
+  const column = isLikeMain ? chooseGroupColumn(kind, table) : undefined;
+  const isUnclear = column !== undefined && Boolean(kind.groups?.isUnclear(table));
+  const [leftOut, lines] = partition(table.lines, (line) => {
+    const isGrouped = column !== undefined && !line.isTotal;
+    const ofGroup = isGrouped ? askAboutGroup(line, column, options, isUnclear) : 'AS_READ';
+    const answer = table.report.answerTo(`ROW_IS:${line.place}`) ?? ofGroup;
+    line.choice = options.find((option) => option === answer);
+    table.hasOpenGroup ||= answer === undefined;
+    return answer === 'LEAVE_OUT';
+  });
+  table.lines = lines;
+  table.leftOut.push(...leftOut);
+}
