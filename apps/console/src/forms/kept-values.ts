@@ -18,6 +18,19 @@ const cache = new LRUCache<string, string | readonly File[]>({
 /** The key of a text is a hash of the text and this secret, so nobody can work out the key of another person's list. */
 const secret = randomBytes(32);
 
+/** Keeps a text, and returns its key. */
+export function keepText(text: string): string {
+  const key = createHmac('sha256', secret).update(text).digest('hex');
+  cache.set(key, text);
+  return key;
+}
+
+/** Returns a kept text, or undefined if it is gone. */
+export function findKeptText(key: string): string | undefined {
+  const text = cache.get(key);
+  return typeof text === 'string' ? text : undefined;
+}
+
 /**
  * Moves long texts into the server's memory, and returns the fields with keys in their place. This happens only on a
  * server that `isAlone`. Otherwise another server may get the next request, so the page has to carry everything.
@@ -26,9 +39,7 @@ export function keepLongValues<Value>(isAlone: boolean | undefined, values: Read
   const fields: Record<string, Value | string> = {};
   for (const [name, value] of Object.entries(values)) {
     if (isAlone && typeof value === 'string' && value.length > longestTextInPage) {
-      const key = createHmac('sha256', secret).update(value).digest('hex');
-      cache.set(key, value);
-      fields[`kept.${name}`] = key;
+      fields[`kept.${name}`] = keepText(value);
     } else {
       fields[name] = value;
     }

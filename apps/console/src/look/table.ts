@@ -31,7 +31,25 @@ thead .num { white-space: normal }
 .pinned > p > * { padding-block: .25rem }
 .pinned > p > :first-child { font-weight: 600 }
 .bulk.pinned > button { min-inline-size: 12rem; padding-inline: .75rem }
-.list-preview td :is(input + select, .notice + .notice) { margin-block-start: .375rem }
+.list-preview td .notice + .notice { margin-block-start: .375rem }
+.payer > :is(input, select) { inline-size: 13rem; margin: .125rem; margin-inline-start: 0 }
+/* An imported file. It scrolls sideways, while the row numbers and what each row becomes stay in view. */
+.file-grid { position: relative; overflow-x: auto; border: 1px solid var(--rim); border-radius: .5rem }
+.file-grid :is(th, td) { padding: .25rem .5rem 0; border: 0; white-space: nowrap }
+.file-grid thead { background: var(--tint) }
+.file-grid thead th { padding-block-end: .5rem; vertical-align: bottom }
+.file-grid .field { min-inline-size: 8.5rem; max-inline-size: 14rem; white-space: normal; word-break: break-word }
+.file-grid tbody { border-block-start: 1px solid var(--line) }
+.file-grid tr > th:first-child { position: sticky; z-index: 1; inset-inline-start: 0; inline-size: 2.75rem; background: var(--tint); color: var(--soft) }
+.file-grid tbody th { vertical-align: top }
+.file-grid p { position: sticky; inset-inline-start: 3.25rem; max-inline-size: min(50rem, 100vw - 8rem); white-space: normal; word-break: break-word }
+.file-grid .becomes td { padding-block: 0 .25rem; color: var(--good); font-size: .8125rem }
+.becomes p:not([class])::before { content: "→ " }
+.becomes span { margin-inline-end: .375rem }
+.becomes em { color: var(--wait); font-style: normal }
+.file-grid .unused { color: var(--soft) }
+.row-groups { display: grid; gap: .5rem }
+.row-groups .field { grid-template-columns: repeat(auto-fit, minmax(min(16rem, 100%), 1fr)); align-items: center; gap: .25rem 1rem; max-inline-size: 50rem; word-break: break-word }
 .list-preview * { scroll-margin-block-end: 14rem }
 .open-question .field > :is(input, select) { max-inline-size: min(24rem, 100%) }
 @supports selector(:has(a)) {

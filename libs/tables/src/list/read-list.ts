@@ -116,6 +116,7 @@ function readTables<Meaning extends string, Value, Known, Summary>(
   return {
     ...report.told,
     rows: withCorrections(rows, corrections),
+    unreadRows: tables.includes(main) ? [] : listFirstRows(main),
     summary,
     lineCount: sumBy(foundTables, ({ lines }) => lines.filter(hasContent).length),
     columns: describeColumns(main, (index) =>
@@ -128,6 +129,13 @@ function readTables<Meaning extends string, Value, Known, Summary>(
     remembered,
   };
 }
+
+const mostUnreadRows = 10;
+
+const listFirstRows = ({ lines, heading }: ListTable<string>): ListRow<never>[] =>
+  lines
+    .slice(0, mostUnreadRows)
+    .map(({ place, cells }) => ({ place, status: 'WAITING', remarks: [], cells, headings: heading.cells }));
 
 function setAmounts(table: ListTable<string>, sums: Sums<string> | undefined) {
   for (const line of table.leftOut) Object.assign(line, asLeftOut);

@@ -99,6 +99,8 @@ export interface Reading<Value, Summary = undefined> {
   /** In the order of the list. */
   readonly rows: readonly ListRow<Value>[];
   readonly summary: Summary | undefined;
+  /** The first rows of a table that could not be read at all, so that a person can see them. */
+  readonly unreadRows?: readonly ListRow<never>[];
   /** How many filled rows all tables have below their headings, read or not. Absent if the list is no table. */
   readonly lineCount?: number;
   /** The columns of the first table. */

@@ -16,9 +16,14 @@ export function withoutSubject(code: string): string {
 
 /**
  * Whether an answer is an exception. A person can give one value for all rows, such as a tax rate. An exception gives
- * a single row another value.
+ * a single row another value, or another choice than its group has.
  */
-export const isAboutOneRow = (question: string): boolean => question.startsWith('ROW:');
+export const isAboutOneRow = (question: string): boolean => /^ROW(?:_IS)?:/.test(question);
+
+/** These questions ask for the unit, the direction or the kind of a group of rows. */
+const groupQuestions = ['GROUP', 'PRICE_PER', 'PRICE_OF_PIECE', 'PLAIN_AMOUNTS', 'DIRECTION', 'KIND', 'KIND_OF'];
+
+export const isAboutGroup = (question: string): boolean => groupQuestions.includes(withoutSubject(question));
 
 /** Whether a question asks for the tax rate of a category. */
 export const isAboutCategory = (question: string): boolean => question.startsWith('TAX_OF:');
@@ -90,9 +95,17 @@ const exceptionCountKey = 'ROW_EXCEPTIONS';
 export const countEarlierExceptions = ({ answers }: ListChoices = {}): number =>
   Number(answers?.find(({ question }) => question === exceptionCountKey)?.answer ?? 0);
 
-/** The answers to remember for the next list. An earlier answer stays until it is replaced. */
-export function chooseAnswersToRemember(answers: readonly Answer[], earlier: readonly Answer[] = []): Answer[] {
-  const count = answers.filter(({ question }) => isAboutOneRow(question)).length;
+/**
+ * The answers to remember for the next list. An earlier answer stays until it is replaced.
+ * @param repeatsRows whether the next list has the same rows again, as a price list has and a bank statement has not
+ */
+export function chooseAnswersToRemember(
+  answers: readonly Answer[],
+  earlier: readonly Answer[] = [],
+  repeatsRows = false,
+): Answer[] {
+  const isMissedLater = ({ question }: Answer) => (repeatsRows ? isAboutOneRow(question) : question.startsWith('ROW:'));
+  const count = answers.filter(isMissedLater).length;
   const exceptions = count > 0 ? [{ question: exceptionCountKey, answer: `${count}` }] : [];
   const earlierAnswers = earlier.filter(({ question }) => question !== exceptionCountKey);
   const newestAnswers = uniqBy([...exceptions, ...answers, ...earlierAnswers], ({ question }) => question);

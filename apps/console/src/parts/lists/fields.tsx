@@ -1,11 +1,12 @@
 // The fields and buttons of the preview of an imported list. See said.ts for how they reach the server.
 import type { ComponentChildren } from 'preact';
-import { uniq } from 'es-toolkit';
+import { compact, uniq } from 'es-toolkit';
 import type { Translate } from '@jointly/languages';
-import type { Remark } from '@jointly/tables';
+import { rowText, textIn, type ListColumn, type ListRow, type Question, type Remark } from '@jointly/tables';
 import { Button, Checkbox, Field, Hidden, type FieldProps } from '../../components';
 import { useVisit, VisitContext } from '../../visit';
 import { withoutSubject } from './answers';
+import type { LoadedList } from './load-list';
 import type { Said } from './said';
 
 /**
@@ -42,6 +43,47 @@ export function UpdateButton({ says = {}, isPrimary, children }: ButtonProps) {
       {children}
     </Button>
   );
+}
+
+export const shorten = (text: string, most: number): string => (text.length > most ? `${text.slice(0, most)}…` : text);
+
+const mostDescribedCells = 30;
+
+/** Writes the filled cells of a row, each like "Price: 4.50". */
+export function withHeadings({ cells, headings = [] }: ListRow<unknown>): string {
+  const texts = cells.map((cell, index) => {
+    const text = shorten(textIn(cell), 120);
+    return text && compact([textIn(headings[index]).slice(0, 60), text]).join(': ');
+  });
+  return rowText(compact(texts).slice(0, mostDescribedCells));
+}
+
+/** Names a column with its first texts, as in "C: Price (4.50)". */
+export function describeColumn({ column, heading, examples }: ListColumn, exampleCount = 1): string {
+  const texts = examples.slice(0, exampleCount).map((example) => shorten(example, 20));
+  return `${column}: ${compact([shorten(heading, 30), texts.length > 0 && `(${texts.join(', ')})`]).join(' ')}`;
+}
+
+/** Returns a function that translates a column's meaning into the name of its field. */
+export function useFieldName({ kind }: Pick<LoadedList<unknown>, 'kind'>) {
+  const { t } = useVisit();
+  return (meaning: string): string => t.optional(`list.meanings.${kind.name}.${meaning}`) ?? meaning;
+}
+
+/** Returns the labels of a question's options. */
+export function useOptionLabels(
+  { kind }: Pick<LoadedList<unknown>, 'kind'>,
+  { code, options, values }: Omit<Question, 'answer'>,
+) {
+  const { t } = useVisit();
+  const prefix = `list.answers.${withoutSubject(code)}`;
+  const findLabel = (option: string) =>
+    t.optional(`${prefix}.${option}`, values) ??
+    // A question about a word can take that word as its yes.
+    (option === values['text'] ? t.optional(`${prefix}.ITSELF`, values) : undefined) ??
+    t.optional(`list.meanings.${kind.name}.${option}`) ??
+    `${values[`label.${option}`] ?? option}`;
+  return Object.fromEntries(options.map((option) => [option, findLabel(option)]));
 }
 
 /**

@@ -2,7 +2,7 @@
 // and rows, and the button that imports it. `said` has the settings that the person has made so far (see said.ts).
 import type { ComponentChildren } from 'preact';
 import { partition, sortBy, uniq } from 'es-toolkit';
-import type { ListRow, Remark } from '@jointly/tables';
+import { sumUpOmitted, type ListRow, type Remark } from '@jointly/tables';
 import { Alert, Card, Hidden, MutationForm, Notice, type MutationFormProps, type TableColumns } from '../../components';
 import { keepLongValues } from '../../forms/kept-values';
 import { useMemberVisit, useVisit, VisitContext } from '../../visit';
@@ -10,27 +10,19 @@ import { countEarlierExceptions } from './answers';
 import { Checks, OmittedRows } from './checks';
 import { EncodingChoice } from './encoding';
 import { remarkText, UpdateButton } from './fields';
-import type { LoadedList } from './load-list';
-import { Mapping, useConstantNames } from './mapping';
+import { takenRows, type LoadedList, type TakenRow } from './load-list';
 import { NextStep } from './next-step';
 import { listOpenFields, OpenQuestions } from './open-questions';
-import { AnsweredQuestions } from './questions';
-import { Rows } from './rows';
+import { Reading, showsFile } from './reading';
+import { Rows, type SumUp } from './rows';
 import { isAsked } from './said';
-import { Shapes } from './shapes';
 
-/** A row that will be imported. */
-export type TakenRow<Value> = ListRow<Value> & { readonly value: Value };
-
-export const takenRows = <Value,>({ rows }: Pick<LoadedList<Value>, 'rows'>) =>
-  rows.filter((row): row is TakenRow<Value> => row.status === 'TAKEN');
-
-interface Props<Value> extends MutationFormProps {
+interface Props<Value> extends Pick<MutationFormProps, 'mutation' | 'then' | 'done' | 'values' | 'children'> {
   readonly of: LoadedList<Value>;
   /** The columns that show a row as it will be stored. A column with input fields needs the place `full`. */
   readonly columns: TableColumns<TakenRow<Value>>;
   readonly pageSize?: number;
-  /** What the rows come to. It stands in place of the rows or their samples. */
+  /** What the rows come to. It stands in place of the rows. */
   readonly overview?: ComponentChildren;
   /** The heading of the card that has the children. */
   readonly title: ComponentChildren;
@@ -38,14 +30,14 @@ interface Props<Value> extends MutationFormProps {
   readonly submit: ComponentChildren;
   /** A `FollowUpTick` that stands beside that button. */
   readonly followUp?: ComponentChildren;
-  /** Whether people choose something in the rows. The children then come before them. */
+  /** Whether people choose something in the rows. */
   readonly asksInRows?: boolean;
+  readonly sumUp?: SumUp<TakenRow<Value>>;
+  /** What else the person can do with a row. It is folded away with the inputs that correct the row. */
+  readonly rareSteps?: (row: TakenRow<Value>) => ComponentChildren;
   /** A field for each open question about a single row. */
   readonly rowQuestions?: readonly ComponentChildren[];
 }
-
-/** A list of up to this many rows is shown whole above the children. A longer one shows samples there. */
-const mostShownWhole = 12;
 
 const mostNotes = 20;
 const longestSheetNames = 1_000;
@@ -59,47 +51,16 @@ function rankRow({ remarks, original }: ListRow<unknown>): number {
   return original ? 1 : 2;
 }
 
-export function ListPreview<Value>({
-  of: list,
-  columns,
-  pageSize,
-  overview,
-  title,
-  submit,
-  followUp,
-  asksInRows,
-  rowQuestions = [],
-  values,
-  children,
-  ...form
-}: Props<Value>) {
-  const { t, isAlone } = useVisit();
-  const { rows, said, encoding } = list;
+export function ListPreview<Value>(props: Props<Value>) {
+  const { of: list, columns, submit, followUp, rowQuestions = [], mutation, then, done, values } = props;
+  const { isAlone } = useVisit();
+  const { rows, encoding } = list;
   const withStatus = (status: ListRow<Value>['status']) => rows.filter((row) => row.status === status);
-  const wrongRows = withStatus('WRONG');
-  const omittedRows = [...withStatus('LEFT_OUT'), ...withStatus('SKIPPED')];
-  const rowsToImport = sortBy(takenRows(list), [rankRow]);
-  const doubtfulCount = rowsToImport.filter(({ remarks }) => remarks.length > 0).length;
-
   const openFields = [...listOpenFields(list), ...rowQuestions];
-  const settingsToOmitWrongRows = Object.fromEntries(wrongRows.map(({ place }) => [`out.${place}`, 'true']));
-  const constants = useConstantNames(list);
-  const isShort = rowsToImport.length <= mostShownWhole;
-  const showsAllRowsFirst = isShort && !asksInRows && !overview;
-  const group = overview || (asksInRows && !submit) ? 'READ' : 'TAKEN';
-  const allRows = (
-    <Rows
-      group={group}
-      rows={rowsToImport}
-      showsCells={isShort}
-      columns={columns}
-      said={said}
-      pageSize={pageSize}
-      constants={constants}
-    />
-  );
+  const doubtfulCount = takenRows(list).filter(({ remarks }) => remarks.length > 0).length;
+  const reading = <Reading of={list} resultColumns={columns} />;
   return (
-    <MutationForm {...form} class="list-preview">
+    <MutationForm {...{ mutation, then, done }} class="list-preview">
       <Hidden values={{ ...list.carried, ...keepLongValues(isAlone, values) }} />
       {/* The Enter key presses the first button of a form. It must neither confirm the columns nor import the list. */}
       <button class="hide" name="ask" value="{}" formNoValidate tabIndex={-1} aria-hidden="true" />
@@ -111,37 +72,22 @@ export function ListPreview<Value>({
         </Card>
       )}
       <Notes of={list} />
-      <Mapping of={list} />
-      <AnsweredQuestions of={list} />
-      <Rows group="WAITING" rows={withStatus('WAITING')} said={said} pageSize={5} />
+      {showsFile(list) && reading}
+      <WrongRows of={list} rows={withStatus('WRONG')} />
+      <Result {...props} doubtfulCount={doubtfulCount} />
+      <Rows of={list} group="WAITING" rows={withStatus('WAITING')} pageSize={5} isFolded />
       <Rows
-        group="WRONG"
-        rows={wrongRows}
-        constants={constants}
-        said={said}
-        action={
-          <>
-            <UpdateButton says={settingsToOmitWrongRows}>
-              {t('list.leaveOutAll', { count: wrongRows.length })}
-            </UpdateButton>
-            <OmittedRows of={list} rows={wrongRows} />
-          </>
-        }
+        of={list}
+        group="OTHER"
+        rows={[...withStatus('LEFT_OUT'), ...withStatus('SKIPPED')]}
+        isFolded={!hasOmissions(list)}
       />
-      {showsAllRowsFirst && allRows}
-      {overview ?? (!isShort && <Shapes rows={rowsToImport} columns={columns} said={said} />)}
-      <Card title={title}>
-        <KeepingTyped>{children}</KeepingTyped>
-        {doubtfulCount > 0 && <Notice tone="wait">{t('list.toCheck', { count: doubtfulCount })}</Notice>}
-        <Checks of={list} />
-      </Card>
-      {!showsAllRowsFirst && allRows}
-      <Rows group="OTHER" rows={omittedRows} said={said} />
+      {!showsFile(list) && reading}
       <NextStep
         of={list}
         openCount={openFields.length}
-        wrongCount={wrongRows.length}
-        doubtful={{ count: doubtfulCount, group }}
+        wrongCount={withStatus('WRONG').length}
+        doubtful={{ count: doubtfulCount, group: chooseGroup(props) }}
         submit={submit}
       >
         {followUp}
@@ -150,7 +96,56 @@ export function ListPreview<Value>({
   );
 }
 
-/** Chooses the notes to show about the list as a whole. The note on unused columns is left to `Mapping`. */
+/** Whether entries are left out. Totals and balances are no entries. */
+const hasOmissions = ({ rows }: LoadedList<unknown>): boolean =>
+  sumUpOmitted(rows.filter(({ status }) => status !== 'WRONG')).count > 0;
+
+const chooseGroup = <Value,>({ overview, asksInRows, submit }: Props<Value>) =>
+  overview || (asksInRows && !submit) ? 'READ' : 'TAKEN';
+
+function WrongRows({
+  of: list,
+  rows,
+}: {
+  readonly of: LoadedList<unknown>;
+  readonly rows: readonly ListRow<unknown>[];
+}) {
+  const { t } = useVisit();
+  const settingsToOmitThem = Object.fromEntries(rows.map(({ place }) => [`out.${place}`, 'true']));
+  const action = (
+    <>
+      <UpdateButton says={settingsToOmitThem}>{t('list.leaveOutAll', { count: rows.length })}</UpdateButton>
+      <OmittedRows of={list} rows={rows} />
+    </>
+  );
+  return <Rows of={list} group="WRONG" rows={rows} action={action} />;
+}
+
+/** What the import comes to, with the rows that it takes. They are folded while the grid or an overview shows them. */
+function Result<Value>(props: Props<Value> & { readonly doubtfulCount: number }) {
+  const { of: list, columns, pageSize, overview, title, sumUp, rareSteps, doubtfulCount, children } = props;
+  const { t } = useVisit();
+  const rows = sortBy(takenRows(list), [rankRow]);
+  const needsLook = rows.some((row) => rankRow(row) < 2);
+  return (
+    <>
+      {overview}
+      <Card title={title}>
+        <KeepingTyped>{children}</KeepingTyped>
+        {doubtfulCount > 0 && <Notice tone="wait">{t('list.toCheck', { count: doubtfulCount })}</Notice>}
+        <Checks of={list} />
+      </Card>
+      <Rows
+        of={list}
+        group={chooseGroup(props)}
+        isFolded={(showsFile(list) || Boolean(overview)) && !needsLook}
+        {...{ rows, columns, pageSize, sumUp, rareSteps }}
+      />
+    </>
+  );
+}
+
+/** Chooses the notes to show about the list as a whole. The note on unused columns is left to `Reading`. */
 function chooseNotes({ notes, remembered }: LoadedList<unknown>): Remark[] {
   const summaryNotes: Remark[] = [];
   const exceptionCount = countEarlierExceptions(remembered);

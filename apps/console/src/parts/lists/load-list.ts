@@ -1,16 +1,24 @@
 // Reads an uploaded or pasted list for its preview. It applies the person's settings in the form (`Said`, see said.ts),
 // and the choices that are remembered from earlier lists with the same headings.
 import { isEqual, uniqBy } from 'es-toolkit';
-import { limits, type ListChoices, type ListKind, type Question, type Reading } from '@jointly/tables';
+import { limits, type ListChoices, type ListKind, type ListRow, type Question, type Reading } from '@jointly/tables';
 import { graphql } from '../../api/graphql';
 import { parsedField, readText } from '../../forms/form-text';
 import { keepLongValues } from '../../forms/kept-values';
 import { findMostBytes, findMostMegabytes } from '../../forms/upload-limit';
 import { unclear } from '../../texts/typed';
 import type { MemberVisit } from '../../visit';
-import { countEarlierExceptions, isLasting, chooseAnswersToRemember, withoutSubject } from './answers';
+import { countEarlierExceptions, isAboutGroup, isLasting, chooseAnswersToRemember, withoutSubject } from './answers';
 import { collectMeaningsByHeading, mapColumnsToHeadings, proposeSettingsAfterMove } from './moved-columns';
-import { readChangedListFields, toLayoutSettings, readSaid, adoptProposedAnswers, toChoices, type Said } from './said';
+import {
+  listColumnChanges,
+  readChangedListFields,
+  toLayoutSettings,
+  readSaid,
+  adoptProposedAnswers,
+  toChoices,
+  type Said,
+} from './said';
 import { countRows, findSizeFault, isEmpty, readContent } from './upload';
 
 const rememberedDocument = graphql(`
@@ -40,7 +48,7 @@ const rememberDocument = graphql(`
 export interface LoadedList<Value, Summary = unknown> extends Reading<Value, Summary> {
   readonly kind: Pick<
     ListKind<string, unknown, unknown>,
-    'name' | 'meanings' | 'several' | 'needs' | 'constants' | 'sums'
+    'name' | 'meanings' | 'several' | 'needs' | 'constants' | 'groups' | 'sums'
   >;
   /** Whether the person has confirmed the columns, for this list or an earlier one. Until then nothing is imported. */
   readonly isConfirmed: boolean;
@@ -52,6 +60,12 @@ export interface LoadedList<Value, Summary = unknown> extends Reading<Value, Sum
   /** The hidden fields that carry the list and its settings to the next request, as a browser sends a file once. */
   readonly carried: Said;
 }
+
+/** A row that will be imported. */
+export type TakenRow<Value> = ListRow<Value> & { readonly value: Value };
+
+export const takenRows = <Value>({ rows }: Pick<LoadedList<Value>, 'rows'>) =>
+  rows.filter((row): row is TakenRow<Value> => row.status === 'TAKEN');
 
 interface Options {
   /** Choices are remembered for each owner, such as a supplier, and for each book. */
@@ -163,16 +177,16 @@ async function readWithSettings<Meaning extends string, Value, Known, Summary>(
 
 /**
  * Returns the answered questions of the last preview, which are shown again so that the person can change an answer.
- * It drops a question if a current question is of the same kind. It also drops the questions about columns if the
+ * It drops a question if a current question is of the same kind, or if its group of rows is gone. It also drops the questions about columns if the
  * person has chosen other columns.
  */
 function findAnsweredQuestions(form: FormData, said: Said, currentQuestions: readonly Question[]): Question[] {
   const currentKinds = new Set(currentQuestions.map(({ code }) => withoutSubject(code)));
-  const hasOtherColumns = Object.keys(readChangedListFields(form)).some((name) => name.startsWith('field.'));
+  const hasOtherColumns = listColumnChanges(readChangedListFields(form)).length > 0;
   const lastQuestions = Object.values(parsedField(readText(form, 'questions') || '[]')) as Question[];
   return lastQuestions.filter(({ code, values }) => {
     const hasAnswer = Boolean(said[`answer.${code}`]);
-    if (!hasAnswer) return false;
+    if (!hasAnswer || isAboutGroup(code)) return false;
     const isAskedAnew = currentKinds.has(withoutSubject(code));
     if (isAskedAnew) return false;
     const isAboutFormerColumns = hasOtherColumns && Boolean(values['column']);
@@ -212,10 +226,11 @@ function rememberedAsSettings({ remembered, source, encoding }: Reading<unknown,
 function toRemember(
   { layout, remembered }: Reading<unknown, unknown>,
   choices: ListChoices,
-  memoryKey: object,
+  memoryKey: { readonly list: string },
 ): string {
   const { columns = [], answers = [] } = choices;
-  const next = { columns, answers: chooseAnswersToRemember(answers, remembered?.answers) };
+  const repeatsRows = memoryKey.list.startsWith('prices');
+  const next = { columns, answers: chooseAnswersToRemember(answers, remembered?.answers, repeatsRows) };
   const isRemembered =
     JSON.stringify(next) === JSON.stringify({ columns: remembered?.columns, answers: remembered?.answers });
   return layout && !isRemembered ? JSON.stringify({ ...memoryKey, layout, ...next }) : '';

@@ -9,6 +9,7 @@ import {
   applyColumnChanges,
   readChangedListFields,
   isMove,
+  listColumnChanges,
   toLayoutSettings,
   readField,
   listSettingsWithPrefix,
@@ -36,9 +37,8 @@ function addMeanings(earlier: Said, headings: Said, layout: Said): Said {
 
 /** Reads the meanings that the person chose in this form and in the forms before it, by heading. */
 function chosenInForm(form: FormData, meaningsWithSeveralColumns: readonly string[]): Said {
-  const changedColumnFields = listSettingsWithPrefix(readChangedListFields(form), 'field.');
-  const layout =
-    changedColumnFields.length > 0 ? applyColumnChanges(form, changedColumnFields, meaningsWithSeveralColumns) : {};
+  const changes = listColumnChanges(readChangedListFields(form));
+  const layout = changes.length > 0 ? applyColumnChanges(form, changes, meaningsWithSeveralColumns) : {};
   return addMeanings(readField(form, 'meanings'), readField(form, 'headings'), layout);
 }
 

@@ -4,7 +4,7 @@ import { Badge, Card } from '../../components';
 import { useVisit } from '../../visit';
 import { EncodingChoice } from './encoding';
 import type { LoadedList } from './load-list';
-import { listOpenColumnFields } from './mapping';
+import { listOpenColumnFields } from './open-columns';
 import { listQuestionFields } from './questions';
 import { isAsked } from './said';
 

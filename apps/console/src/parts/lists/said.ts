@@ -9,12 +9,11 @@
  *   own.DAY_ORDER      the same answer, if the person gave it and did not merely leave it as it was proposed
  *   unconfirmed        is set from a change of the columns until the person confirms them
  *
- * The form's visible fields have the same names, except those for columns: `field.price.0` has the letter of the first
- * column for the meaning "price". Each visible field has a hidden twin with the value that the preview showed, such as
+ * The form's visible fields have the same names. Each has a hidden twin with the value that the preview showed, such as
  * `was.cell.C6`. A field that differs from its twin is a change.
  */
-import { omitBy, partition } from 'es-toolkit';
-import { cellPattern, type ListChoices, type ListColumn, type Question } from '@jointly/tables';
+import { difference, mapValues, omitBy, partition } from 'es-toolkit';
+import { cellPattern, type ColumnChoice, type ListChoices, type ListColumn, type Question } from '@jointly/tables';
 import { parsedField, readText } from '../../forms/form-text';
 import { isAboutCategory, isAboutOneRow } from './answers';
 
@@ -68,35 +67,37 @@ export const toLayoutSettings = (columns: readonly ListColumn[]): Said =>
       .map(({ column, meaning }) => [`column.${column}`, meaning]),
   );
 
-/** Returns "price" for the field "price.0". */
-const meaningOfField = (field: string) => field.split('.')[0] ?? '';
+/**
+ * Lists the person's changes of columns, such as `{ column: 'D', meaning: 'price' }`. The grid sends that as `column.D`,
+ * and an open question as `field.price.0`. Its answer "none" is no column, and takes the meaning from all columns.
+ */
+export function listColumnChanges(changes: Said): ColumnChoice[] {
+  const inGrid = listSettingsWithPrefix(changes, 'column.').map(([column, meaning]) => ({ column, meaning }));
+  const answered = listSettingsWithPrefix(changes, 'field.').map(([field, column]) => ({
+    column,
+    meaning: field.replace(/\..*/, ''),
+  }));
+  return [...inGrid, ...answered];
+}
 
 /**
- * Applies the person's column changes to the layout that the preview showed, and returns the new layout. If "price"
- * moves from column C to column D, then C gets the meaning "none" and D gets "price".
- * @param fields the changed fields with their new columns, such as `['price.0', 'D']`
- * @param meaningsWithSeveralColumns the field of such a meaning gives up only the column that it showed
+ * Applies the person's column changes to the layout that the preview showed, and returns the new layout. If column D
+ * becomes the price, then column C, which was the price, gets the meaning "none".
+ * @param meaningsWithSeveralColumns the other columns with such a meaning keep it
  */
 export function applyColumnChanges(
   form: FormData,
-  fields: ReturnType<typeof listSettingsWithPrefix>,
+  changes: readonly ColumnChoice[],
   meaningsWithSeveralColumns: readonly string[],
 ): Said {
-  const isGivenUp = (column: string, meaning: string) =>
-    fields.some(([field]) => {
-      if (meaningOfField(field) !== meaning) return false;
-      const hasOnlyOneColumn = !meaningsWithSeveralColumns.includes(meaning);
-      const shownColumn = form.get(`was.field.${field}`);
-      return hasOnlyOneColumn || shownColumn === column;
-    });
-
-  const layout: Record<string, string> = {};
-  for (const [column, meaning] of listSettingsWithPrefix(readField(form, 'layout'), 'column.')) {
-    layout[`column.${column}`] = isGivenUp(column, meaning) ? 'none' : meaning;
-  }
-  for (const [field, column] of fields) {
-    if (isColumn(column)) layout[`column.${column}`] = meaningOfField(field);
-  }
+  const movedMeanings = difference(
+    changes.map(({ meaning }) => meaning),
+    meaningsWithSeveralColumns,
+  );
+  const layout = mapValues(readField(form, 'layout'), (meaning) =>
+    movedMeanings.includes(meaning) ? 'none' : meaning,
+  );
+  for (const { column, meaning } of changes) if (isColumn(column)) layout[`column.${column}`] = meaning;
   return layout;
 }
 
@@ -115,7 +116,8 @@ const holdsForOtherSheet = /^answer\.(SHEET|HIDDEN_ROWS)$|^own\./;
  * Matches the settings that hold for another heading row too: the answers about the file and about single rows, the
  * corrected cells, the omitted rows, and the person's own answers.
  */
-const holdsForOtherHeadingRow = /^answer\.(ENCODING|SHEET|HEADING_ROW|HIDDEN_ROWS|TABS|ROW:.+)$|^(cell|out|own)\./;
+const holdsForOtherHeadingRow =
+  /^answer\.(ENCODING|SHEET|HEADING_ROW|HIDDEN_ROWS|TABS|ROW(_IS)?:.+)$|^(cell|out|own)\./;
 
 /** Returns the settings after a move. A move gives another table, so those that depend on the old table are dropped. */
 function keepAfterMove(earlier: Said, changes: Said): Said {
@@ -190,17 +192,17 @@ export function readSaid(form: FormData, meaningsWithSeveralColumns: readonly st
   const changes = readChangedListFields(form);
   if (isMove(changes)) return keepAfterMove(earlier, changes);
 
-  const changedColumnFields = listSettingsWithPrefix(changes, 'field.');
-  const otherChanges = Object.entries(changes).filter(([name]) => !name.startsWith('field.'));
+  const columnChanges = listColumnChanges(changes);
+  const otherChanges = Object.entries(changes).filter(([name]) => !/^(?:column|field)\./.test(name));
   const confirmsColumns = 'unconfirmed' in buttonSettings;
-  const isAboutColumns = changedColumnFields.length > 0 || confirmsColumns;
+  const isAboutColumns = columnChanges.length > 0 || confirmsColumns;
   // The button that confirms the columns empties `unconfirmed` again, since its settings come last.
   const columnSettings = isAboutColumns && {
-    ...applyColumnChanges(form, changedColumnFields, meaningsWithSeveralColumns),
+    ...applyColumnChanges(form, columnChanges, meaningsWithSeveralColumns),
     unconfirmed: 'true',
   };
   const said = {
-    ...(changedColumnFields.length > 0 ? withoutPriceProposals(earlier) : earlier),
+    ...(columnChanges.length > 0 ? withoutPriceProposals(earlier) : earlier),
     ...columnSettings,
     ...Object.fromEntries(otherChanges),
     ...copyAsOwnAnswers(changes),

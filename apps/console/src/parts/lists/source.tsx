@@ -12,7 +12,7 @@ export function SourceFields({ chosen, sheet, sheets, headingRow, rows }: Source
     headingRow > 0 ? t('list.source.foundRow', { row: `${headingRow}` }) : t('list.source.foundNoRow');
   const rowOptions = rows.map(({ row, text }) => [row, `${row}: ${text}`] as const);
   return (
-    <div class="mapping">
+    <>
       {sheets.length > 1 && (
         <ListField
           name="answer.SHEET"
@@ -29,6 +29,6 @@ export function SourceFields({ chosen, sheet, sheets, headingRow, rows }: Source
         blank={chosen.row ? t('list.source.find') : foundRowText}
         options={{ 0: t('list.source.noRow'), ...Object.fromEntries(rowOptions) }}
       />
-    </div>
+    </>
   );
 }

@@ -4,7 +4,7 @@
 import { orThrow } from '@jointly/kernel';
 import { memberNumberFinder, rowText, type Remark } from '@jointly/tables';
 import { graphql, type ResultRow } from '../../../api/graphql';
-import { takenRows, type TakenRow } from '../../../parts/lists/list-preview';
+import { takenRows, type TakenRow } from '../../../parts/lists/load-list';
 import type { LoadedList } from '../../../parts/lists/load-list';
 import type { MemberVisit } from '../../../visit';
 import type { ListedMember } from './member-list';

@@ -3,7 +3,7 @@
 import type { Translate } from '@jointly/languages';
 import type { TableColumns } from '../../../components';
 import { ListField } from '../../../parts/lists/fields';
-import type { TakenRow } from '../../../parts/lists/list-preview';
+import type { TakenRow } from '../../../parts/lists/load-list';
 import { joinWithCommas } from '../../../texts/join';
 import type { Compared } from './changes';
 

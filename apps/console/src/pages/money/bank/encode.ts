@@ -1,7 +1,7 @@
 // Writes the fields of a payment as query strings, so that one field of the form can carry them all.
 import { ifSet } from '@jointly/kernel';
 import { rowText } from '@jointly/tables';
-import type { TakenRow } from '../../../parts/lists/list-preview';
+import type { TakenRow } from '../../../parts/lists/load-list';
 import { noReference } from '../../../parts/money/reference';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';

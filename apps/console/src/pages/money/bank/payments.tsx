@@ -1,24 +1,26 @@
 // The preview of a bank's list of payments. Its form enters the payments that are on the current page of the preview.
-import { countBy, sortBy, uniq } from 'es-toolkit';
+import type { ComponentChildren } from 'preact';
+import { compact, countBy, sortBy, uniq } from 'es-toolkit';
 import type { BankSummary } from '@jointly/bank-statements';
 import { editedRows } from '@jointly/tables';
 import { Input, Notice } from '../../../components';
 import type { Check } from '../../../forms/define-form';
 import { parsedField, readText } from '../../../forms/form-text';
 import { toForm } from '../../../forms/requests';
-import type { TakenRow } from '../../../parts/lists/list-preview';
-import { ListPreview, takenRows } from '../../../parts/lists/list-preview';
-import { choicesAsInput, type LoadedList } from '../../../parts/lists/load-list';
+import { ListPreview } from '../../../parts/lists/list-preview';
+import { choicesAsInput, type LoadedList, type TakenRow, takenRows } from '../../../parts/lists/load-list';
+import type { SumUp } from '../../../parts/lists/rows';
+import type { Said } from '../../../parts/lists/said';
 import { less, plus } from '../../../parts/money/amounts';
 import { joinWithCommas } from '../../../texts/join';
 import { unclear } from '../../../texts/typed';
-import { useMemberVisit } from '../../../visit';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { TillField } from '../till';
 import type { Match } from './bank.query';
 import { isOnlyRemembered } from './recorded';
 import { isReady, paymentColumns } from './row';
-import { countLines } from './split';
+import { countLines, SplitButton } from './split';
 
 /**
  * The groups of rows, in the order in which the preview shows them:
@@ -52,6 +54,9 @@ interface Props {
   readonly list: LoadedList<Match, BankSummary>;
   /** The names that a person can type as a party, each with the form fields that identify that party. */
   readonly parties: Readonly<Record<string, string>>;
+  /** The address of the page that follows the import. */
+  readonly then: string;
+  readonly children: ComponentChildren;
 }
 
 /** The fields that are sent for a typed name that no party has. The API refuses them. */
@@ -115,79 +120,105 @@ function chooseButtonText(readyCount: number, hasRowsToChoose: boolean) {
   return hasRowsToChoose ? 'MatchedAndChosen' : 'Matched';
 }
 
-export function Payments({ book, till, balance, list, parties }: Props) {
+/** Folds the rows that are entered without a choice, and those that are recorded already, into one line. */
+function sumUpSettledRows(visit: MemberVisit, said: Said): SumUp<Row> {
+  const isRecorded = ({ value, remarks }: Row) => value.certainty === 'ENTERED' && remarks.length === 0;
+  return {
+    includes: (row) => isRecorded(row) || (isReady(visit, row) && !row.original && countLines(row, said) === 0),
+    describe: (rows) => describeGroups(visit, rows),
+  };
+}
+
+/** Counts the rows of each group, as in "6 matched, 1 fee". */
+function describeGroups({ t }: MemberVisit, rows: readonly Row[]): string {
+  const counts = countBy(rows, ({ value }) => classifyMatch(value));
+  return joinWithCommas(
+    ...groups.map((group) => counts[group] > 0 && t(`money.bank.groups.${group}`, { count: counts[group] })),
+  );
+}
+
+function listHiddenValues({ book, till, balance, list, parties }: Props) {
+  return {
+    ...choicesAsInput(list),
+    closingBalance: balance,
+    // Which rows are recorded already depends on the account, so choosing another one leads to a new preview.
+    ...(book.hasSeveralBanks && { 'was.through': till }),
+    parties: JSON.stringify(parties),
+    leftOutRows: describeLeftOutRows(list),
+    // A field `same.x` names another field, whose value the server copies into `x`. So the list is sent only once.
+    ...('file' in list.content ? { 'same.bankFile': 'file' } : { 'same.bankList': 'text' }),
+  };
+}
+
+export function Payments(props: Props) {
+  const { book, till, list, parties, then, children } = props;
   const visit = useMemberVisit();
-  const { t, format } = visit;
-  const rowsToImport = takenRows(list);
-  const countByGroup = countBy(rowsToImport, ({ value }) => classifyMatch(value));
-  const pageSize = choosePageSize(rowsToImport);
-  const isOnePage = rowsToImport.length <= pageSize;
+  const { t } = visit;
+  const rows = takenRows(list);
+  const countByGroup = countBy(rows, ({ value }) => classifyMatch(value));
+  const pageSize = choosePageSize(rows);
   // The button counts the rows that need no choice, unless they are on several pages.
-  const readyRows = isOnePage ? rowsToImport.filter((row) => isReady(visit, row)) : [];
-  const newCount = rowsToImport.length - (countByGroup.ENTERED ?? 0);
-  const hasRowsToChoose = newCount > readyRows.length;
-  const unmatched = rowsToImport.filter((row) => classifyMatch(row.value) === 'OUT' && !isReady(visit, row));
-  const openCount = rowsToImport.filter((row) => needsChoice(row.value) && countLines(row, list.said) === 0).length;
-  const total = calculateNetTotal(readyRows);
-  const buttonKeyEnding = chooseButtonText(readyRows.length, hasRowsToChoose);
+  const readyRows = rows.length <= pageSize ? rows.filter((row) => isReady(visit, row)) : [];
+  const newCount = rows.length - (countByGroup.ENTERED ?? 0);
+  const buttonKeyEnding = chooseButtonText(readyRows.length, newCount > readyRows.length);
   // A row without a payment is sorted into the first group.
   const getGroupPosition = (match: Match | undefined) => (match ? groups.indexOf(classifyMatch(match)) : 0);
-  const rowsByGroup = sortBy(list.rows, [({ value }) => getGroupPosition(value)]);
+  // Few rows name several members. The others fold their button away, so that a long list stays calm.
+  const canBeSplit = (row: Row) => row.value.parts.length <= 1 && countLines(row, list.said) === 0;
   return (
     <ListPreview
-      of={{ ...list, rows: rowsByGroup }}
+      of={{ ...list, rows: sortBy(list.rows, [({ value }) => getGroupPosition(value)]) }}
       mutation="enterPayments"
-      then={book.linkTo()}
-      values={{
-        ...choicesAsInput(list),
-        closingBalance: balance,
-        // Which rows are recorded already depends on the account, so choosing another one leads to a new preview.
-        ...(book.hasSeveralBanks && { 'was.through': till }),
-        parties: JSON.stringify(parties),
-        leftOutRows: describeLeftOutRows(list),
-        // A field `same.x` names another field, whose value the server copies into `x`. So the list is sent only once.
-        ...('file' in list.content ? { 'same.bankFile': 'file' } : { 'same.bankList': 'text' }),
-      }}
+      then={then}
+      values={listHiddenValues(props)}
       columns={paymentColumns(visit, book, list.said)}
       pageSize={pageSize}
       asksInRows
-      rowQuestions={openCount > 0 ? [<a href="#rows-TAKEN">{t('money.bank.toChoose', { count: openCount })}</a>] : []}
+      sumUp={sumUpSettledRows(visit, list.said)}
+      rareSteps={(row) => canBeSplit(row) && <SplitButton row={row} />}
       title={t('money.bank.matchedCount', { sure: countByGroup.SURE ?? 0, count: newCount })}
-      submit={
-        (readyRows.length > 0 || hasRowsToChoose) &&
-        t(`money.bank.submit${buttonKeyEnding}`, { count: readyRows.length })
-      }
+      submit={newCount > 0 && t(`money.bank.submit${buttonKeyEnding}`, { count: readyRows.length })}
     >
-      <p>
-        {joinWithCommas(
-          ...groups.map(
-            (group) => countByGroup[group] > 0 && t(`money.bank.groups.${group}`, { count: countByGroup[group] }),
-          ),
-        )}
-      </p>
-      {unmatched.length > 0 && (
-        <Notice tone="wait">
-          {t('money.bank.notEntered', {
-            count: unmatched.length,
-            sum: format.money({ amount: calculateNetTotal(unmatched), currency: book.currency }),
-          })}
-        </Notice>
-      )}
-      <TillField book={book} name="through" value={till} />
-      <Input name="evidence" label={t('money.evidence.sheet')} hint={t('money.evidence.sheetHelp')} />
-      <p>
-        {readyRows.length > 0 && (
-          <>
-            {t('money.bank.total')} <b>{format.exact({ amount: total, currency: book.currency })}</b>.
-          </>
-        )}{' '}
-        {!isOnePage && t('money.bank.onlyThisPage')} {t('money.bank.approvalHelp')}
-      </p>
+      {list.isConfirmed && <Outcome {...props} readyRows={readyRows} isOnePage={rows.length <= pageSize} />}
+      <div class="mapping">
+        <TillField book={book} name="through" value={till} />
+        <Input name="evidence" label={t('money.evidence.sheet')} hint={t('money.evidence.sheetHelp')} />
+      </div>
+      {children}
       <datalist id="parties">
         {Object.keys(parties).map((name) => (
           <option value={name} />
         ))}
       </datalist>
     </ListPreview>
+  );
+}
+
+/** Says what the button enters, and what it enters only after a choice. */
+function Outcome({ book, list, readyRows, isOnePage }: Props & { readyRows: readonly Row[]; isOnePage: boolean }) {
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  const rows = takenRows(list);
+  const addUp = (summands: readonly Row[]) => ({ amount: calculateNetTotal(summands), currency: book.currency });
+  const unmatched = rows.filter((row) => classifyMatch(row.value) === 'OUT' && !isReady(visit, row));
+  const openCount = rows.filter((row) => needsChoice(row.value) && countLines(row, list.said) === 0).length;
+  const warnings = compact([
+    openCount > 0 && t('money.bank.toChoose', { count: openCount }),
+    unmatched.length > 0 &&
+      t('money.bank.notEntered', { count: unmatched.length, sum: format.money(addUp(unmatched)) }),
+  ]);
+  return (
+    <>
+      <p>
+        {describeGroups(visit, rows)}.{' '}
+        {readyRows.length > 0 && (
+          <>
+            {t('money.bank.total')} <b>{format.exact(addUp(readyRows))}</b>.
+          </>
+        )}{' '}
+        {!isOnePage && t('money.bank.onlyThisPage')} {t('money.bank.approvalHelp')}
+      </p>
+      {warnings.length > 0 && <Notice tone="wait">{warnings.join(' ')}</Notice>}
+    </>
   );
 }

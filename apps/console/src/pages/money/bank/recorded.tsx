@@ -2,7 +2,7 @@
 import { withQuery } from '../../../address/with-query';
 import { Notice } from '../../../components';
 import { UpdateButton } from '../../../parts/lists/fields';
-import type { TakenRow } from '../../../parts/lists/list-preview';
+import type { TakenRow } from '../../../parts/lists/load-list';
 import { useMemberVisit, useVisit } from '../../../visit';
 import { nameEntry, Related } from '../payments/doubts';
 import type { Match } from './bank.query';

@@ -11,7 +11,7 @@
 import { compact } from 'es-toolkit';
 import type { ListRow } from '@jointly/tables';
 import type { TableColumns } from '../../../components';
-import type { TakenRow } from '../../../parts/lists/list-preview';
+import type { TakenRow } from '../../../parts/lists/load-list';
 import type { Said } from '../../../parts/lists/said';
 import { isAboveZero } from '../../../parts/money/amounts';
 import { billFor } from '../../../parts/money/bill';
@@ -127,7 +127,7 @@ function Choices({ book, row }: RowProps) {
     <>
       <PossibleReturn match={match} />
       {isOnlyRemembered(match) && <p>{t('money.bank.onlyRemembered')}</p>}
-      <fieldset>
+      <fieldset class="payer">
         <legend class="hide">{t('money.bank.choosePayer')}</legend>
         {options.map((option) => (
           <Choice
@@ -150,7 +150,7 @@ function Choices({ book, row }: RowProps) {
           <CategorySelect name={name} book={book} match={match} chosenValues={chosenCategories} />
         )}
       </fieldset>
-      <SplitButton row={row} />
+      {match.parts.length > 1 && <SplitButton row={row} />}
     </>
   );
 }

@@ -3,7 +3,7 @@ import { range } from 'es-toolkit';
 import { Row } from '../../../components';
 import { readText } from '../../../forms/form-text';
 import { UpdateButton } from '../../../parts/lists/fields';
-import type { TakenRow } from '../../../parts/lists/list-preview';
+import type { TakenRow } from '../../../parts/lists/load-list';
 import type { Said } from '../../../parts/lists/said';
 import { joinWithCommas } from '../../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
@@ -48,18 +48,8 @@ export function SplitButton({ row }: RowProps) {
   const { t } = useMemberVisit();
   const { isFee, certainty, items, parts } = row.value;
   const surelyPaysBills = certainty === 'SURE' && items.length > 0;
-  if (isFee || surelyPaysBills) return null;
-  const button = (
-    <UpdateButton says={showLines(row, Math.max(2, parts.length))}>{t('money.bank.split.open')}</UpdateButton>
-  );
-  // Few rows name several members. The others fold their button away, so that a long list stays calm.
-  if (parts.length > 1) return button;
-  return (
-    <details class="edit">
-      <summary>{t('money.bank.split.ask')}</summary>
-      {button}
-    </details>
-  );
+  if (isFee || surelyPaysBills || certainty === 'ENTERED') return null;
+  return <UpdateButton says={showLines(row, Math.max(2, parts.length))}>{t('money.bank.split.open')}</UpdateButton>;
 }
 
 /** A name and an amount for each part. What was typed stays when the preview is updated, unless the row has changed. */

@@ -9,8 +9,8 @@ import { readText } from '../../../forms/form-text';
 import type { Page } from '../../../page';
 import { bookValue } from '../../../parts/joint-actions/book';
 import { ListForm } from '../../../parts/lists/list-form';
-import { ListPreview, takenRows, type TakenRow } from '../../../parts/lists/list-preview';
-import { choicesAsInput, loadList, type LoadedList } from '../../../parts/lists/load-list';
+import { ListPreview } from '../../../parts/lists/list-preview';
+import { choicesAsInput, loadList, type LoadedList, takenRows, type TakenRow } from '../../../parts/lists/load-list';
 import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { withHeader } from '../../../parts/page-content';
 import { loadSuppliers, onlyActive } from '../../../parts/pickers/parties';
@@ -36,29 +36,6 @@ const knownDocument = graphql(`
     }
   }
 `);
-
-/**
- * These fields are rarely needed, so the preview offers them only while a column is mapped to them. Some of them are
- * chosen by answering the preview's questions. The others occur only in the exports of other programs.
- */
-const rareFields = [
-  'number',
-  'article',
-  'decimals',
-  'caseName',
-  'unitPrice',
-  'grossPrice',
-  'caseDeposit',
-  'currency',
-  'unavailable',
-];
-
-/** Returns the list without the rare fields to which no column is mapped. */
-function withUsualFields<Value>(list: LoadedList<Value>): LoadedList<Value> {
-  const isShown = (field: string) =>
-    !rareFields.includes(field) || list.columns.some(({ meaning }) => meaning === field);
-  return { ...list, kind: { ...list.kind, meanings: list.kind.meanings.filter(isShown) } };
-}
 
 /**
  * Reads the price list that was sent to the page. Returns undefined if nothing was sent, and the text of the fault if
@@ -226,7 +203,7 @@ async function importForm(visit: MemberVisit) {
   );
   return (
     <ListPreview
-      of={withUsualFields(list)}
+      of={list}
       mutation="importPriceListFile"
       values={{ supplierId: supplier.id, ...bookValue(visit), ...choicesAsInput(withLimits(list)) }}
       then={linkTo('rounds', '{id}')}

@@ -4,8 +4,8 @@ import { Card, Download, Hidden, Notice, type TableColumns } from '../../../comp
 import { listHeadings } from '../../../downloads/columns';
 import type { Page } from '../../../page';
 import { ListForm } from '../../../parts/lists/list-form';
-import { ListPreview, type TakenRow } from '../../../parts/lists/list-preview';
-import { choicesAsInput } from '../../../parts/lists/load-list';
+import { ListPreview } from '../../../parts/lists/list-preview';
+import { choicesAsInput, type TakenRow } from '../../../parts/lists/load-list';
 import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { withHeader } from '../../../parts/page-content';
 import { joinWithDots } from '../../../texts/join';

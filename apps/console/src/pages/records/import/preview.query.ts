@@ -131,11 +131,6 @@ export async function loadPreview(visit: MemberVisit) {
   const variables = { ...list.content, choices: list.choices as never };
   const plan = list.summary?.length ? (await visit.query(planDocument, variables)).pastActionList : undefined;
   const actions = plan?.actions ?? [];
-  // The members' columns are found by their names and by questions, so they are not among the fields to choose.
-  const kind = {
-    ...list.kind,
-    meanings: list.kind.meanings.filter((meaning) => !list.kind.several?.includes(meaning)),
-  };
-  return { list: { ...list, kind, rows: withRefusals(visit, list.rows, actions) }, actions, members, currency };
+  return { list: { ...list, rows: withRefusals(visit, list.rows, actions) }, actions, members, currency };
 }
 export type Preview = Extract<Awaited<ReturnType<typeof loadPreview>>, object>;

@@ -1,0 +1,68 @@
+// The groups of rows in the preview of an imported list, each with the choice of how it is read, such as "36 rows such
+// as Carrots: one kilogram". A group is the rows that one question is about. The person can also form groups by any
+// column that has few texts (the question `GROUP_BY`).
+import { sortBy } from 'es-toolkit';
+import type { Question } from '@jointly/tables';
+import { useVisit } from '../../visit';
+import { isAboutGroup, withoutSubject } from './answers';
+import { describeColumn, ListField, shorten, useOptionLabels } from './fields';
+import type { LoadedList } from './load-list';
+import { isAnswered, isAsked } from './said';
+
+interface Props {
+  readonly of: LoadedList<unknown>;
+}
+
+/** Counts the rows that depend on the answer to a question. A payment and its fee are one row. */
+export const countRowsAsking = ({ rows }: Props['of'], code: string): number =>
+  new Set(rows.filter(({ asked }) => asked?.includes(code)).map(({ place }) => place)).size;
+
+/** The groups that have their answers. The others stand among the open questions. */
+export function GroupFields({ of: list }: Props) {
+  const answered = list.questions.filter((question) => isAboutGroup(question.code) && isAnswered(question, list.said));
+  const canBeGrouped = (list.groupColumns?.length ?? 0) > 0 || Boolean(list.said['answer.GROUP_BY']);
+  const offersColumns = canBeGrouped && !isAsked(list, 'GROUP_BY');
+  if (answered.length === 0 && !offersColumns) return null;
+  return (
+    <div class="row-groups">
+      {offersColumns && <GroupColumnField of={list} />}
+      {sortBy(answered, ['code']).map((question) => (
+        <GroupField of={list} question={question} />
+      ))}
+    </div>
+  );
+}
+
+/** The choice of the column that forms the groups. If it is an open `question`, nothing is chosen in advance. */
+export function GroupColumnField({ of: list, question }: Props & { readonly question?: Question }) {
+  const { t } = useVisit();
+  const { columns, groupColumns = [], kind, said } = list;
+  const answer = said['answer.GROUP_BY'];
+  const offered = columns.filter(({ column }) => groupColumns.includes(column) || column === answer);
+  const labels = offered.map((column) => [column.column, describeColumn(column, 3)] as const);
+  return (
+    <ListField
+      name="answer.GROUP_BY"
+      label={(question && t.optional(`list.questions.GROUP_BY.${kind.name}`, question.values)) ?? t('list.groupBy')}
+      value={question ? '' : answer || 'NONE'}
+      blank={question && ''}
+      options={{ NONE: t('list.noGroups'), ...Object.fromEntries(labels) }}
+    />
+  );
+}
+
+export function GroupField({ of: list, question }: Props & { readonly question: Question }) {
+  const { t } = useVisit();
+  const { code, values } = question;
+  const count = countRowsAsking(list, code);
+  const text = shorten(`${values['text'] ?? ''}`, 40) || '–';
+  return (
+    <ListField
+      name={`answer.${code}`}
+      label={t.optional(`list.rowGroups.${withoutSubject(code)}`, { ...values, text, count })}
+      value={list.said[`answer.${code}`]}
+      blank={isAnswered(question, list.said) ? undefined : ''}
+      options={useOptionLabels(list, question)}
+    />
+  );
+}

@@ -1,0 +1,85 @@
+// The card that shows how an imported list is read: the file as a grid, its groups of rows, and the answers so far. The
+// person confirms this once for all lists with the same headings. From then on, the card is folded into one line.
+import { difference } from 'es-toolkit';
+import { Card, FinishedStage, Notice, type TableColumns } from '../../components';
+import { joinWithDots } from '../../texts/join';
+import { useVisit } from '../../visit';
+import { ConstantField, listConstants, useConstantNames } from './constants';
+import { remarkText, shorten } from './fields';
+import { fitsColumns, Grid } from './grid';
+import { GroupFields } from './groups';
+import type { LoadedList, TakenRow } from './load-list';
+import { isSourceOpen, listOpenMeanings } from './open-columns';
+import { listQuestionFields } from './questions';
+import { SourceFields } from './source';
+
+type List = LoadedList<unknown>;
+
+const longestNote = 400;
+
+/** Whether the person has yet to look at the file: its layout is new, or its columns are not confirmed. */
+export function showsFile({ isConfirmed, remembered, said, columns }: List): boolean {
+  const isNewLayout = columns.length > 0 && !remembered && !('unconfirmed' in said);
+  return !isConfirmed || isNewLayout;
+}
+
+interface Props<Value> {
+  readonly of: LoadedList<Value>;
+  readonly resultColumns: TableColumns<TakenRow<Value>>;
+}
+
+export function Reading<Value>({ of: list, resultColumns }: Props<Value>) {
+  const { t, form } = useVisit();
+  const hasTypedValues = Object.keys(useConstantNames(list)).length > 0;
+  if (list.columns.length + list.rows.length + list.questions.length === 0 && !hasSeveralSheets(list)) return null;
+  const constants = difference(listConstants(list), listOpenMeanings(list));
+  const content = (
+    <>
+      <Grid of={list} resultColumns={resultColumns} />
+      <UnusedColumns of={list} />
+      <GroupFields of={list} />
+      {listQuestionFields(list).answered}
+      <div class="mapping">
+        {constants.map((meaning) => (
+          <ConstantField of={list} meaning={meaning} />
+        ))}
+        {list.source && !isSourceOpen(list) && <SourceFields {...list.source} />}
+      </div>
+    </>
+  );
+  if (showsFile(list))
+    return (
+      <Card id="columns" title={t('list.reading')} note={t('list.readingHelp')}>
+        {content}
+      </Card>
+    );
+  // A mistyped value for all rows makes rows wrong, so its field is not folded away then.
+  const mayBeMistyped = hasTypedValues && list.rows.some(({ status }) => status === 'WRONG');
+  const isOpen = mayBeMistyped || `${form?.get('ask') as string}`.includes('page.GRID');
+  return (
+    <FinishedStage id="columns" title={t('list.reading')} outcome={<Summary of={list} />} isOpen={isOpen}>
+      {content}
+    </FinishedStage>
+  );
+}
+
+const hasSeveralSheets = ({ source }: List): boolean => (source?.sheets.length ?? 0) > 1;
+
+/** The grid shows the unused columns of its own table. This names them if the list has other tables too. */
+function UnusedColumns({ of: { notes, rows, columns } }: { readonly of: List }) {
+  const { t } = useVisit();
+  const note = notes.find(({ code }) => code === 'UNUSED_COLUMNS');
+  if (!note || rows.every((row) => fitsColumns(row, columns))) return null;
+  const values = { ...note.values, text: shorten(`${note.values['text']}`, longestNote) };
+  return <Notice tone="wait">{remarkText(t, { ...note, values })}</Notice>;
+}
+
+function Summary({ of: list }: { readonly of: List }) {
+  const { t } = useVisit();
+  const { said, source, remembered } = list;
+  const constants = Object.entries(useConstantNames(list)).map(([meaning, field]) =>
+    t('list.fromConstant', { field, constant: said[`answer.ALL:${meaning}`] ?? '' }),
+  );
+  const sheet = hasSeveralSheets(list) && t('list.source.fromSheet', { sheet: source?.sheet ?? '' });
+  return joinWithDots(remembered && t('list.remembered'), sheet, ...constants, t('list.seeAndChange'));
+}
