@@ -32,7 +32,8 @@ thead .num { white-space: normal }
 .pinned > p > :first-child { font-weight: 600 }
 .bulk.pinned > button { min-inline-size: 12rem; padding-inline: .75rem }
 .list-preview td .notice + .notice { margin-block-start: .375rem }
-.payer > :is(input, select) { inline-size: 13rem; margin: .125rem; margin-inline-start: 0 }
+.otherwise { display: flex; gap: .375rem }
+.otherwise > * { flex: 1 1 0; inline-size: 8rem }
 /* An imported file. It scrolls sideways, while the row numbers and what each row becomes stay in view. */
 .file-grid { position: relative; overflow-x: auto; border: 1px solid var(--rim); border-radius: .5rem }
 .file-grid :is(th, td) { padding: .25rem .5rem 0; border: 0; white-space: nowrap }
@@ -45,7 +46,7 @@ thead .num { white-space: normal }
 .file-grid p { position: sticky; inset-inline-start: 3.25rem; max-inline-size: min(50rem, 100vw - 8rem); white-space: normal; word-break: break-word }
 .file-grid .becomes td { padding-block: 0 .25rem; color: var(--good); font-size: .8125rem }
 .becomes p:not([class])::before { content: "→ " }
-.becomes span { margin-inline-end: .375rem }
+.becomes span + span::before { content: "· " }
 .becomes em { color: var(--wait); font-style: normal }
 .file-grid .unused { color: var(--soft) }
 .row-groups { display: grid; gap: .5rem }

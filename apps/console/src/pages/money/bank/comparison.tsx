@@ -2,6 +2,7 @@
 // difference.
 import { Card, Facts, Field, FieldGroup, Hidden, Notice, Row as Buttons, Table, Alert } from '../../../components';
 import type { Money } from '../../../texts/formatter';
+import { isAfterImport } from './after-import';
 import type { Compared } from './comparison.query';
 import type { Book } from '../book';
 import { getItemWords } from '../items/item-words';
@@ -23,7 +24,8 @@ interface ComparisonProps {
 }
 
 export function Comparison({ book, till, of: comparison, values, typed, problem }: ComparisonProps) {
-  const { t, format } = useVisit();
+  const visit = useMemberVisit();
+  const { t, format } = visit;
   const day = format.day(format.noonOf(comparison.lastDay));
   const formatUnlessZero = (amount: Money | null) => amount && !isZero(amount) && format.money(amount);
 
@@ -52,6 +54,9 @@ export function Comparison({ book, till, of: comparison, values, typed, problem 
           </FieldGroup>
           <Buttons>
             <button>{t('common.compare')}</button>
+            {isAfterImport(visit) && comparison.onlyInList.some(({ isWaiting }) => !isWaiting) && (
+              <button formAction={book.linkTo('bank')}>{t('money.compare.enterRest')}</button>
+            )}
           </Buttons>
         </form>
       </Card>

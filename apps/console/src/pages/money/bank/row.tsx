@@ -127,7 +127,7 @@ function Choices({ book, row }: RowProps) {
     <>
       <PossibleReturn match={match} />
       {isOnlyRemembered(match) && <p>{t('money.bank.onlyRemembered')}</p>}
-      <fieldset class="payer">
+      <fieldset>
         <legend class="hide">{t('money.bank.choosePayer')}</legend>
         {options.map((option) => (
           <Choice
@@ -137,18 +137,20 @@ function Choices({ book, row }: RowProps) {
             isChecked={chosenValues.includes(option.value)}
           />
         ))}
-        {asksForName && (
-          <input
-            name={`${name}who`}
-            value={readEarlierValues(`${name}who`)?.[0]}
-            list="parties"
-            placeholder={t('money.bank.otherMember')}
-            aria-label={t('money.bank.otherMember')}
-          />
-        )}
-        {match.certainty !== 'SURE' && (
-          <CategorySelect name={name} book={book} match={match} chosenValues={chosenCategories} />
-        )}
+        <div class="otherwise">
+          {asksForName && (
+            <input
+              name={`${name}who`}
+              value={readEarlierValues(`${name}who`)?.[0]}
+              list="parties"
+              placeholder={t('money.bank.otherMember')}
+              aria-label={t('money.bank.otherMember')}
+            />
+          )}
+          {match.certainty !== 'SURE' && (
+            <CategorySelect name={name} book={book} match={match} chosenValues={chosenCategories} />
+          )}
+        </div>
       </fieldset>
       {match.parts.length > 1 && <SplitButton row={row} />}
     </>
