@@ -1,7 +1,7 @@
 // The preview of an uploaded or pasted list, such as a price list. It is one form with the list's columns, questions
 // and rows, and the button that imports it. `said` has the settings that the person has made so far (see said.ts).
 import type { ComponentChildren } from 'preact';
-import { partition, sortBy, uniq } from 'es-toolkit';
+import { partition, sortBy, uniq, uniqBy } from 'es-toolkit';
 import { sumUpOmitted, type ListRow, type Remark } from '@jointly/tables';
 import { Alert, Card, Hidden, MutationForm, Notice, type MutationFormProps, type TableColumns } from '../../components';
 import { keepLongValues } from '../../forms/kept-values';
@@ -13,7 +13,7 @@ import { remarkText, UpdateButton } from './fields';
 import { takenRows, type LoadedList, type TakenRow } from './load-list';
 import { NextStep } from './next-step';
 import { listOpenFields, OpenQuestions } from './open-questions';
-import { Reading, showsFile } from './reading';
+import { Reading } from './reading';
 import { Rows, type SumUp } from './rows';
 import { isAsked } from './said';
 
@@ -45,10 +45,20 @@ const longestSheetNames = 1_000;
 /** These notes only inform. All others are shown as warnings. */
 const harmlessNotes = ['TITLE', 'FOOTNOTES', 'SECTIONS'];
 
-/** Rows with a remark come first, then the corrected ones, and then the rest. */
-function rankRow({ remarks, original }: ListRow<unknown>): number {
-  if (remarks.length > 0) return 0;
-  return original ? 1 : 2;
+const needsLook = ({ remarks, original }: ListRow<unknown>): boolean => remarks.length > 0 || Boolean(original);
+
+/** A longer list does not fit on one page. */
+const mostRowsInOrder = 50;
+
+/** Rows with a remark come first, and then the corrected ones. In a long list, one row of each shape follows. */
+function orderRows<Value>({ of: list, asksInRows }: Props<Value>): TakenRow<Value>[] {
+  const rows = takenRows(list);
+  const samples = new Set(rows.length > mostRowsInOrder && !asksInRows ? uniqBy(rows, ({ shape }) => shape) : []);
+  const rank = (row: TakenRow<Value>) => {
+    if (needsLook(row)) return row.remarks.length > 0 ? 0 : 1;
+    return samples.has(row) ? 2 : 3;
+  };
+  return sortBy(rows, [rank]);
 }
 
 export function ListPreview<Value>(props: Props<Value>) {
@@ -58,7 +68,7 @@ export function ListPreview<Value>(props: Props<Value>) {
   const withStatus = (status: ListRow<Value>['status']) => rows.filter((row) => row.status === status);
   const openFields = [...listOpenFields(list), ...rowQuestions];
   const doubtfulCount = takenRows(list).filter(({ remarks }) => remarks.length > 0).length;
-  const reading = <Reading of={list} resultColumns={columns} />;
+  const reading = <Reading of={list} resultColumns={columns} isFolded={!showsFile(props)} />;
   return (
     <MutationForm {...{ mutation, then, done }} class="list-preview">
       <Hidden values={{ ...list.carried, ...keepLongValues(isAlone, values) }} />
@@ -72,7 +82,7 @@ export function ListPreview<Value>(props: Props<Value>) {
         </Card>
       )}
       <Notes of={list} />
-      {showsFile(list) && reading}
+      {showsFile(props) && reading}
       <WrongRows of={list} rows={withStatus('WRONG')} />
       <Result {...props} doubtfulCount={doubtfulCount} />
       <Rows of={list} group="WAITING" rows={withStatus('WAITING')} pageSize={5} isFolded />
@@ -82,7 +92,7 @@ export function ListPreview<Value>(props: Props<Value>) {
         rows={[...withStatus('LEFT_OUT'), ...withStatus('SKIPPED')]}
         isFolded={!hasOmissions(list)}
       />
-      {!showsFile(list) && reading}
+      {!showsFile(props) && reading}
       <NextStep
         of={list}
         openCount={openFields.length}
@@ -94,6 +104,15 @@ export function ListPreview<Value>(props: Props<Value>) {
       </NextStep>
     </MutationForm>
   );
+}
+
+/**
+ * Whether the grid leads the page. It does for a new layout, and while the columns are not confirmed. If the person has
+ * to choose something in the rows, these take its place once the columns are confirmed.
+ */
+function showsFile<Value>({ of: { isConfirmed, remembered, columns }, asksInRows }: Props<Value>): boolean {
+  const isNewLayout = columns.length > 0 && !remembered;
+  return !isConfirmed || (isNewLayout && !asksInRows);
 }
 
 /** Whether entries are left out. Totals and balances are no entries. */
@@ -125,8 +144,7 @@ function WrongRows({
 function Result<Value>(props: Props<Value> & { readonly doubtfulCount: number }) {
   const { of: list, columns, pageSize, overview, title, sumUp, rareSteps, doubtfulCount, children } = props;
   const { t } = useVisit();
-  const rows = sortBy(takenRows(list), [rankRow]);
-  const needsLook = rows.some((row) => rankRow(row) < 2);
+  const rows = orderRows(props);
   return (
     <>
       {overview}
@@ -138,7 +156,7 @@ function Result<Value>(props: Props<Value> & { readonly doubtfulCount: number })
       <Rows
         of={list}
         group={chooseGroup(props)}
-        isFolded={(showsFile(list) || Boolean(overview)) && !needsLook}
+        isFolded={(showsFile(props) || Boolean(overview)) && !rows.some(needsLook)}
         {...{ rows, columns, pageSize, sumUp, rareSteps }}
       />
     </>

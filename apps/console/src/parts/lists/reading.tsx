@@ -1,5 +1,5 @@
 // The card that shows how an imported list is read: the file as a grid, its groups of rows, and the answers so far. The
-// person confirms this once for all lists with the same headings. From then on, the card is folded into one line.
+// person confirms this once for all lists with the same headings. For later lists, the card is folded into one line.
 import { difference } from 'es-toolkit';
 import { Card, FinishedStage, Notice, type TableColumns } from '../../components';
 import { joinWithDots } from '../../texts/join';
@@ -17,18 +17,13 @@ type List = LoadedList<unknown>;
 
 const longestNote = 400;
 
-/** Whether the person has yet to look at the file: its layout is new, or its columns are not confirmed. */
-export function showsFile({ isConfirmed, remembered, said, columns }: List): boolean {
-  const isNewLayout = columns.length > 0 && !remembered && !('unconfirmed' in said);
-  return !isConfirmed || isNewLayout;
-}
-
 interface Props<Value> {
   readonly of: LoadedList<Value>;
   readonly resultColumns: TableColumns<TakenRow<Value>>;
+  readonly isFolded: boolean;
 }
 
-export function Reading<Value>({ of: list, resultColumns }: Props<Value>) {
+export function Reading<Value>({ of: list, resultColumns, isFolded }: Props<Value>) {
   const { t, form } = useVisit();
   const hasTypedValues = Object.keys(useConstantNames(list)).length > 0;
   if (list.columns.length + list.rows.length + list.questions.length === 0 && !hasSeveralSheets(list)) return null;
@@ -47,7 +42,7 @@ export function Reading<Value>({ of: list, resultColumns }: Props<Value>) {
       </div>
     </>
   );
-  if (showsFile(list))
+  if (!isFolded)
     return (
       <Card id="columns" title={t('list.reading')} note={t('list.readingHelp')}>
         {content}
