@@ -54,6 +54,7 @@ export function articleReader(table: PriceTable, known: PriceListKnown, notes: r
     const { column, price } = readListedPrice(line, mainColumn, figures);
     if (isHeadingOverruled) line.doubt('READ_AS_PRICE', mainColumn);
     const name = readName(line);
+    line.fillEmpty('unit');
     const code = line.text(codeColumn);
     if (code.length > longestCode) throw line.refuse('CODE_TOO_LONG', codeColumn);
     const section = cut(chooseSection(line.text('section'), sectionHeading), longestSection);
@@ -64,7 +65,7 @@ export function articleReader(table: PriceTable, known: PriceListKnown, notes: r
     const answeredRate = rateInPreview ?? unlessUnanswered(readRate);
     // `sale` says how the goods are sold. Its `factor` gives the price of one unit: 1/6 if a case of 6 is priced.
     const sale = sales.read(line, column, price);
-    doubtOtherBasis(line, sale, [name, section]);
+    if (!line.choice) doubtOtherBasis(line, sale, [name, section]);
     if (isSmallMeasure(sale.unit) && price * sale.factor >= lowestPacketPrice) line.doubt('TINY_UNIT', 'unit');
     const weight = readWeight(line, sale, figures, known) ?? 0;
     const sizes = readSizes(line, sale, figures, known);

@@ -8,6 +8,7 @@ import { isNumber, keepIdentities, type NumberedRow } from './identities';
 import { findDifference } from './look-alikes';
 import {
   findUnusedColumns,
+  readListedUnit,
   type ListedArticle,
   type Meaning,
   type PriceLine,
@@ -33,8 +34,7 @@ const toCode = (text: string): string => (text.length <= longestCode ? text : `$
 
 /** Makes the code of an article that has none, such as "Oats 500 g". It is the same in next month's list. */
 export function codeFromName(line: PriceLine, name: string): string {
-  const unit = line.table.columns.unit ? line.text('unit') : '';
-  return toCode(`${name} ${unit || line.text('content')}`.trim());
+  return toCode(`${name} ${readListedUnit(line) || line.text('content')}`.trim());
 }
 
 /** Whether a column counts 1, 2, 3, perhaps anew in each section. Next month, such a number may be another article. */

@@ -115,7 +115,8 @@ function decideLimit(table: PriceTable, meanings: Meanings): void {
 function decideUnit(table: PriceTable, meanings: Meanings): void {
   const isMoney = (text: string) => /\p{Sc}|^\d+[.,]\d\d$/u.test(text);
   meanings.drop(['unit'], (index) => table.hasMostly(index, isMoney));
-  if (meanings.of('unit', 'content').length > 0 || table.constants['unit']) return;
+  const hasProgramsUnit = table.report.isUnattended && table.constants['unit'];
+  if (meanings.of('unit', 'content').length > 0 || hasProgramsUnit) return;
   const isUnit = (text: string) =>
     text.length <= 20 &&
     (means(text, 'piece') || isContainer(text) || parseMeasuredAmount(text, estimateFigure) !== undefined);

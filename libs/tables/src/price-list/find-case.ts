@@ -4,6 +4,7 @@ import { estimateFigure } from './figures';
 import { nameAt, type PriceLine } from './meanings';
 import { measureOf, parseMeasuredAmount, parsePack } from './packs';
 import { matchesCasePrice, type Sale } from './sale-cost';
+import { findSizeInName } from './size-in-name';
 
 export type Case = Sale & { readonly caseSize: number };
 
@@ -31,10 +32,10 @@ export const calculateRatio = ({ casePrice, price, listedSale }: TwoPrices) => c
  * prices at least with a discount. They may be the same case, and each may be missing.
  */
 export function findCases(row: TwoPrices) {
-  const { line, listedSale, price, casePrice } = row;
+  const { listedSale, price, casePrice } = row;
   const fits = (goods: Sale) => matchesCasePrice(price, goods, casePrice);
   const ratio = calculateRatio(row);
-  const namedCases = listNamedCases(listedSale, line).filter(
+  const namedCases = listNamedCases(row).filter(
     ({ caseSize }) =>
       caseSize > 1 && ratio / caseSize >= 1 - highestDiscount && ratio / caseSize < 1 + highestSurcharge,
   );
@@ -56,14 +57,19 @@ const countInName =
   /(?<![\d.,])\d+(?= ?[x×*/] ?\d|[ -]?(?:er|pcs?|pz|uds?|stk?|pk|pack|ct)\b)|(?<=(?:[x×*(]|\b(?:of|de|da|van)) ?)\d+(?=$|\)|, )/gi;
 
 /** Lists the cases in the row's words. The unit "10 pcs" can be ten pieces, and "Potatoes 10 kg" ten kilograms. */
-function listNamedCases(sale: Sale, line: PriceLine): Case[] {
+function listNamedCases({ line, listedSale: sale, price, casePrice }: TwoPrices): Case[] {
   const pack = parsePack(sale.unit);
-  if (pack?.counted)
+  if (pack?.counted && !line.choice)
     return [{ ...sale, unit: pack.counted, caseSize: estimateFigure(pack.count) * (sale.caseSize ?? 1) }];
   if (sale.caseSize) return [];
   const name = line.text(nameAt(line));
   const counted = (name.match(countInName) ?? []).map((count) => ({ ...sale, caseSize: Number(count) }));
-  const amount = parseMeasuredAmount(name, estimateFigure);
-  if (!amount || (sale.unit && measureOf(sale.unit) !== measureOf(amount.unit))) return counted;
-  return [{ ...sale, unit: sale.unit || amount.unit, caseSize: amount.size }, ...counted];
+  const onlyAmount = parseMeasuredAmount(name, estimateFigure);
+  const amount = onlyAmount ?? parseMeasuredAmount(findSizeInName(line)?.text ?? '', estimateFigure);
+  const hasOtherUnit = (sale.unit || line.choice) && measureOf(sale.unit) !== measureOf(amount?.unit ?? '');
+  if (!amount || hasOtherUnit) return counted;
+  const measured = { ...sale, unit: sale.unit || amount.unit, caseSize: amount.size };
+  if (onlyAmount) return [measured, ...counted];
+  // A size among other figures, as in "1 pc at 3 kg", counts only if it explains the two prices exactly.
+  return matchesCasePrice(price, measured, casePrice) ? [...counted, measured] : counted;
 }

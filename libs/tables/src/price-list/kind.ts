@@ -6,6 +6,7 @@ import type { ListKind, TakenLine } from '../list/kind';
 import { namesOtherCurrency } from '../units';
 import { articleReader } from './article';
 import { bnnFilter, isBnn, withBnnHeadings } from './bnn';
+import { saleChoices } from './chosen-sale';
 import { settleCodes } from './codes';
 import { decideChosenPrices, decideColumns } from './columns';
 import { asPlainTable } from './layout';
@@ -33,7 +34,7 @@ export const prices: ListKind<Meaning, ListedArticle, PriceListKnown> = {
   meanings,
   // More than one column can have these meanings. A `tierPrice` applies from the quantity in `from` on.
   several: ['variety', 'from', 'tierPrice'],
-  // The person can type one value for all rows in place of these columns.
+  // The person can type one value for all rows in place of these columns, or for their empty cells.
   constants: ['unit', 'tax'],
   // For these, a heading counts even if only one of its words is known.
   takesProposed: ['code', 'name', 'article', 'variety', 'section', 'unit', 'content', 'from'],
@@ -42,6 +43,10 @@ export const prices: ListKind<Meaning, ListedArticle, PriceListKnown> = {
     ['name', 'article'],
     ['price', 'unitPrice', 'casePrice', 'grossPrice'],
   ],
+  groups: {
+    options: saleChoices,
+    isUnclear: (table) => !(['unit', 'content', 'pack', 'priceUnit'] as const).some((meaning) => table.has(meaning)),
+  },
   readsAllSheets: true,
   reshape: (rows) => asPlainTable(withBnnHeadings(rows)),
   decide: decideColumns,
@@ -169,5 +174,6 @@ function describeShape(line: TakenLine<Meaning, ListedArticle>): string {
     hasLowerPrices,
     lacksDeposit,
     lacksShopPrice,
+    line.choice,
   ].join('|');
 }

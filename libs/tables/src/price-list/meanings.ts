@@ -58,6 +58,10 @@ export const priceColumnsOf = ({ columns }: PriceTable): number[] =>
 /** Returns the meaning of the column that has the names of the articles. */
 export const nameAt = ({ table }: PriceLine) => (table.columns.name ? 'name' : 'article');
 
+/** Returns the unit in the row's own cells, and never the one that was typed for all rows. */
+export const readListedUnit = (line: PriceLine): string =>
+  line.table.columns.unit?.map((index) => line.text(index)).find(Boolean) ?? '';
+
 export const findUnusedColumns = ({ columns, heading }: PriceTable): number[] =>
   [...heading.cells.keys()].filter((index) => !meanings.some((meaning) => columns[meaning]?.includes(index)));
 

@@ -8,13 +8,15 @@ import { wordsOf } from '../headings';
 import { isCurrencyCode, withUnitsInWords } from '../units';
 import { isBnn } from './bnn';
 import { withCasePrice } from './case-price';
+import { toChosenSale } from './chosen-sale';
 import { withCountedPack } from './counted-pack';
 import { decimal, holdsMostly, estimateFigure, type Figures } from './figures';
 import { estimateCaseSize, readGoods, type Goods } from './goods';
 import { askOrGuess } from './guesses';
-import type { PriceLine, PriceTable } from './meanings';
+import { nameAt, type PriceLine, type PriceTable } from './meanings';
 import { parseMeasuredAmount, measureOf } from './packs';
 import { describeExample, isApproximate, matchesCasePrice, saleByMeasure, type Sale } from './sale-cost';
+import { askAboutSize, findUnclearSize } from './size-in-name';
 import { means, mentions, pricedPer } from './words';
 
 /** Similar rows form a group, which is asked about once. These are the answers that fit each, the likeliest first. */
@@ -112,17 +114,42 @@ export class Sales {
   /** Reads the goods of a row, and what its price is for. `column` is the index of the column that has this price. */
   read(line: PriceLine, column: number, price: number): Sale {
     const goods = withCountedPack(line, readGoods(line, this.figures), this.isPreview);
-    const isCaseColumn = this.isCaseColumn(column);
-    const casePrice = isCaseColumn ? undefined : this.figures.moneyIn(line, 'casePrice');
+    const casePrice = this.isCaseColumn(column) ? undefined : this.figures.moneyIn(line, 'casePrice');
+    const sale = line.choice
+      ? toChosenSale(line.choice, goods, line, this.figures)
+      : this.readUnchosen(line, column, goods, casePrice);
+    return casePrice ? withCasePrice({ line, listedSale: sale, price, casePrice, isPreview: this.isPreview }) : sale;
+  }
+
+  /** Reads a row for which the person has made no choice. A size in its name can set it apart from the other rows. */
+  private readUnchosen(line: PriceLine, column: number, goods: Goods, casePrice: number | undefined): Sale {
+    const readAsOthers = () => this.readByBasis(line, column, goods, casePrice);
+    const size = findUnclearSize(line, goods);
+    if (!size || casePrice || this.findBasisInRow(line, column, goods)) return readAsOthers();
+    // Rows with a case have their questions already. Only a price by measure could overlook their size.
+    const hasCase = (goods.caseSize ?? 1) !== 1 || this.isCaseColumn(column);
+    if (hasCase && !measureOf(readAsOthers().unit)) return readAsOthers();
+
+    const hasOtherBasis = hasCase || goods.unit || this.findStatedBasis(line, column, goods);
+    const wasForOneUnit = this.table.report.earlier('PRICE_PER:NO_UNIT') === 'UNIT';
+    const isForOneUnit = !hasOtherBasis && (wasForOneUnit || this.isStated(line, column, 'NO_UNIT'));
+    const answer = askAboutSize(line, column, size.text, isForOneUnit);
+    const choice = answer === 'KILOGRAM' && size.baseUnit === 'l' ? 'LITRE' : answer;
+    if (choice !== 'AS_OTHERS') return toChosenSale(choice, goods, line, this.figures);
+    const sale = readAsOthers();
+    if (measureOf(sale.unit)) line.doubt('SIZE_IN_NAME', nameAt(line), { unit: sale.unit });
+    return sale;
+  }
+
+  private readByBasis(line: PriceLine, column: number, goods: Goods, casePrice: number | undefined): Sale {
     let basis = this.findBasisInRow(line, column, goods) ?? this.askAboutStatedBasis(line, column, goods);
     if (basis === undefined) {
-      const group = isCaseColumn ? 'CASE' : this.chooseGroup(line, column, goods, casePrice);
+      const group = this.isCaseColumn(column) ? 'CASE' : this.chooseGroup(line, column, goods, casePrice);
       basis = this.askAboutGroup(line, column, goods, group);
     }
     const sale = this.toSale(basis, goods, line);
-    if (!sale)
-      throw line.refuse('PRICE_UNIT_UNFIT', column, { per: basis.replace('KILOGRAM', 'kg'), unit: goods.unit });
-    return casePrice ? withCasePrice({ line, listedSale: sale, price, casePrice, isPreview: this.isPreview }) : sale;
+    if (sale) return sale;
+    throw line.refuse('PRICE_UNIT_UNFIT', column, { per: basis.replace('KILOGRAM', 'kg'), unit: goods.unit });
   }
 
   private isCaseColumn(column: number): boolean {
@@ -150,8 +177,8 @@ export class Sales {
     return basis;
   }
 
-  /** Lets the person confirm the basis that the heading or a note states. Undefined if they state none. */
-  private askAboutStatedBasis(line: PriceLine, column: number, goods: Goods): string | undefined {
+  /** Finds the basis that the heading or a note states. */
+  private findStatedBasis(line: PriceLine, column: number, goods: Goods): string | undefined {
     // "Prices per 100 g" is for all rows. "Prices per kg" is only for those without an exact unit.
     const noteApplies = /\d/.test(this.basisInNotes ?? '') || !goods.unit || isApproximate(goods.unit);
     const applicableBasisInNotes = noteApplies ? this.basisInNotes : undefined;
@@ -159,10 +186,16 @@ export class Sales {
     // "Case price kg" is still the price of a case.
     const namesOnlyCase = this.isCaseColumn(column) && !pricedPer.test(heading) && !heading.includes('(');
     const basis = (!namesOnlyCase && findBasisInHeading(heading)) || applicableBasisInNotes;
-    if (!basis || !this.isClearBasis(basis, line, column, goods)) return undefined;
+    return basis && this.isClearBasis(basis, line, column, goods) ? basis : undefined;
+  }
+
+  /** Lets the person confirm the stated basis, if there is one. */
+  private askAboutStatedBasis(line: PriceLine, column: number, goods: Goods): string | undefined {
+    const basis = this.findStatedBasis(line, column, goods);
+    if (!basis) return undefined;
     const values = { ...describeExample(line, goods), per: basis };
     const proposedAnswer = 'STATED';
-    const answer = line.ask('PRICE_PER:STATED', ['STATED', 'UNIT', 'CASE'], column, proposedAnswer, values);
+    const answer = line.ask('PRICE_PER:STATED', ['STATED', 'UNIT', 'CASE', 'KILOGRAM'], column, proposedAnswer, values);
     return answer === 'STATED' ? basis : answer;
   }
 

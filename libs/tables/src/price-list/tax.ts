@@ -140,20 +140,23 @@ export function rateReader(table: PriceTable, figures: Figures, priceColumn: num
   }
 
   function readRate(line: PriceLine, section: string): number | undefined {
+    const isListed = table.columnsFor('tax').some((index) => !isBlank(line.text(index)));
+    line.fillEmpty('tax');
     const text = line.text('tax');
-    const hasOwnRate = table.columns.tax ? !isBlank(text) : text && table.report.answerTo(`ROW:tax:${line.place}`);
+    const hasOwnRate = isListed || (text && table.report.answerTo(`ROW:tax:${line.place}`));
     const sectionRate = hasOwnRate ? undefined : findSectionRate(line, section);
     if (sectionRate) return askRate(line, sectionRate.code, 'tax', sectionRate.proposed);
     if (means(text, 'exempt')) return 0;
-    if (keys.includes(text)) {
+    if (isListed && keys.includes(text)) {
       // BNN is the format of German organic wholesalers, whose keys have known rates.
       const proposedPercent = isBnn(table) ? bnnTaxRates[text] : undefined;
       return askRate(line, `TAX_KEY:${text}`, 'tax', proposedPercent);
     }
     if (!isBlank(text)) {
-      if (hasAmounts && !text.includes('%')) return askAboutImpliedRate(line, 'tax');
+      const isBareFigure = isListed && !text.includes('%');
+      if (hasAmounts && isBareFigure) return askAboutImpliedRate(line, 'tax');
       const listedRate = figures.in(line, 'tax') ?? 0;
-      if (signOfMoney && listedRate > 0 && !text.includes('%')) line.doubt('READ_AS_PERCENTAGE', 'tax');
+      if (signOfMoney && listedRate > 0 && isBareFigure) line.doubt('READ_AS_PERCENTAGE', 'tax');
       return isPercentage(line, 'tax', listedRate) ? listedRate / 100 : listedRate;
     }
     // The row names no tax. A price of 2.00 beside 2.14 with tax still shows a rate of 7 %.
