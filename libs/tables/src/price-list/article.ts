@@ -1,7 +1,6 @@
 // Reads the rows of a price list as articles. `line.doubt` adds a warning to a row. `line.skip` and `line.refuse`
 // return an error that ends the reading of the row. `line.ask` returns the person's answer to a question about the
 // whole list, or else the proposed answer in its fourth argument. If there is neither, it throws, and the row waits.
-import { wordsOf } from '../headings';
 import { unlessUnanswered } from '../list/report';
 import { rulesOutAmounts } from '../percent-headings';
 import { isMeasured } from '../units';
@@ -22,10 +21,11 @@ import {
 import { parseMeasuredAmount, measureOf } from './packs';
 import { Prices } from './prices';
 import { Sales } from './sale';
-import type { Sale } from './sale-cost';
+import { findWeightMeasure, weightMeasures, type Sale } from './sale-cost';
 import { secondPriceChecker } from './second-prices';
 import { longestSection } from './sections';
-import { inclusionAsker, rateReader } from './tax';
+import { rateReader } from './tax';
+import { inclusionAsker } from './tax-included';
 import { means, pricedPer } from './words';
 
 const longestUnit = 20;
@@ -42,8 +42,8 @@ export function articleReader(table: PriceTable, known: PriceListKnown, notes: r
   const figures = new Figures(table, known.currency, known.isPreview);
   const sales = new Sales(table, figures, mainColumn, notes, known.isPreview);
   const prices = new Prices(table, figures, known, mainColumn);
-  const askWhetherTaxed = inclusionAsker(table, mainColumn, notes, known.isPreview);
-  const readTaxRate = rateReader(table, figures, mainColumn, known);
+  const { askWhetherTaxed, areTaxed } = inclusionAsker(table, mainColumn, notes, known.isPreview);
+  const readTaxRate = rateReader(table, figures, mainColumn, known, areTaxed);
   const { codeColumn } = findCodeColumns(table);
   const requireOffered = offerChecker(table, known, codeColumn);
   const readLimit = limitReader(table, figures, known.isPreview);
@@ -204,9 +204,8 @@ function readWeight(
     return undefined;
   }
   // A bare figure has its measure in the heading, as in "Weight (g)". Otherwise the person is asked.
-  const measureInHeading = wordsOf(line.table.headingFor('weight')).split(' ').find(measureOf);
   const guess = { likely: 'KG', isOpen: known.isPreview };
-  const measure = measureInHeading ?? askOrGuess(line, 'WEIGHT_IN', ['KG', 'G', 'LB'], 'weight', guess);
+  const measure = findWeightMeasure(line) ?? askOrGuess(line, 'WEIGHT_IN', weightMeasures, 'weight', guess);
   const kilogramsPerMeasure = measureOf(measure)?.size ?? 1;
   return (figures.in(line, 'weight') ?? 0) * kilogramsPerMeasure;
 }

@@ -200,8 +200,20 @@ function decideTiers(table: PriceTable, meanings: Meanings): void {
     if (readQuantity(index) > 1) return hasOtherPrice || index !== firstPriceColumn;
     return meanings.get(index - 1) === 'from' && index !== firstPriceColumn;
   };
-  meanings.setAll(meanings.of('from', ...listPrices).filter(isTier), 'tierPrice');
-  for (const index of meanings.of('from')) if (meanings.get(index + 1) !== 'tierPrice') meanings.set(index, 'other');
+  const candidates = meanings.of('from', ...listPrices).filter((index) => !keepsChoice(table, meanings, index));
+  meanings.setAll(candidates.filter(isTier), 'tierPrice');
+  const isNeeded = (index: number) => meanings.get(index + 1) === 'tierPrice' && !readQuantity(index + 1);
+  for (const index of meanings.of('from'))
+    if (!table.chosen.has(index) && !isNeeded(index)) meanings.set(index, 'other');
+}
+
+/** A chosen column keeps its meaning, unless another column is to be the same price. One of them may then be a tier. */
+function keepsChoice({ chosen, report }: PriceTable, meanings: Meanings, index: number): boolean {
+  const meaning = meanings.get(index) ?? 'other';
+  const rivals =
+    meaning === 'price' || meaning === 'unitPrice' ? meanings.of('price', 'unitPrice') : meanings.of(meaning);
+  const hasRival = rivals.some((rival) => rival !== index && (chosen.has(rival) || report.isUnattended));
+  return chosen.has(index) && (meaning === 'from' || !hasRival);
 }
 
 /**

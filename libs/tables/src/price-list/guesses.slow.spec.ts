@@ -97,6 +97,7 @@ const tellingLists: [string, string, string[]][] = [
   ['CASE_FROM_PRICES', 'YES', ['Name;Unit price;Case price|Tea 6 x 1 l;2;12']],
   ['SHOP_TAX', 'NO', ['Name;Price;RRP ex VAT|Figs;4;5']],
   ['ONE_AVAILABLE', 'YES', ['Name;Price;Available|Figs;4;1']],
+  ['STATUS_KEYS', 'YES', ['Name;Price;Status|Figs;4;1']],
   ['CATEGORIES', 'HEADINGS', ['Name;Price|Fruit;|Figs;4']],
   ['LEVELS', 'ALL', ['Name;Price|FOOD;|Fruit;|Figs;4']],
   ['NUMBER_CHANGED', 'OTHER', ['No;Name;Net price each|1;Tea;4|2;Figs;3']],

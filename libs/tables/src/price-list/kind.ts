@@ -95,7 +95,7 @@ const scaledPrices = /\b(?:cents?|centimes|céntimos|pence)\b|\(p\)|[('’] ?(?:
 /** Matches what may name a currency in a sentence: a sign, or three capitals after "in" or after a bracket. */
 const currencyInSentence = /\p{Sc}|(?<=\b(?:in|en|em|IN|EN) |\()[A-Z]{3}\b/gu;
 
-/** Reports why the columns with prices can't be read. Returns whether there is such a fault. */
+/** Reports why the columns with prices can't be read. Returns whether there is such a fault. A person can overrule a heading that names another currency. */
 function reportPriceFault(table: PriceTable, currency: string): boolean {
   const { columns, report, heading, prefix } = table;
   const headings = priceColumnsOf(table).map((index) => table.headingOf(index));
@@ -106,9 +106,11 @@ function reportPriceFault(table: PriceTable, currency: string): boolean {
   const areTablesSideBySide = hasSeveralPrices && hasSeveralNames && headings[0] === headings[1];
   if (areTablesSideBySide) report.fail('SIDE_BY_SIDE', { place });
   else if (columns.price && columns.unitPrice) report.fail('SEVERAL_PRICES', { place, text: headings.join(', ') });
-  else if (foreignHeading && !hasSeveralPrices)
-    report.fail('PRICES_IN_OTHER_CURRENCY', { place, text: foreignHeading, currency });
-  else return false;
+  else if (foreignHeading && !hasSeveralPrices) {
+    const values = { place, text: foreignHeading, currency };
+    if (report.mayAsk('CURRENCY:HEADING')) return report.require('CURRENCY:HEADING', ['OWN'], values) !== 'OWN';
+    report.fail('PRICES_IN_OTHER_CURRENCY', values);
+  } else return false;
   return true;
 }
 

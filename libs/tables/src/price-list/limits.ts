@@ -2,6 +2,7 @@
 import { wordsOf } from '../headings';
 import { namesMeasure } from '../units';
 import { decimal, estimateFigure, isBlank, type Figures } from './figures';
+import { askAgainstHeading } from './guesses';
 import type { ListedArticle, PriceLine, PriceTable } from './meanings';
 import { measureOf, parseMeasuredAmount } from './packs';
 import { describeExample, type Sale } from './sale-cost';
@@ -12,8 +13,13 @@ const quantityPattern = /^(?:m[aá]x\.? ?|only )?(\d(?:[\d.,'’\s]{0,14}\d)?)\s
 
 export const isQuantity = (text: string): boolean => quantityPattern.test(text);
 
-/** The figures below "Status" are keys, and no quantities. */
-export const hasStatuses = (table: PriceTable, column: number): boolean => /status/i.test(table.headingOf(column));
+/** The figures below "Status" are keys, and no quantities, unless the person says otherwise. */
+export function hasStatuses(table: PriceTable, column: number): boolean {
+  const { report } = table;
+  const heading = table.headingOf(column);
+  if (!/status/i.test(heading)) return false;
+  return !report.mayAsk('STATUS_KEYS') || report.ask('STATUS_KEYS', ['YES', 'NO'], { heading }, 'YES') === 'YES';
+}
 
 /** Whether a column has quantities. If its only figures are 0 and 1, they may mean no and yes. */
 const hasStocks = (table: PriceTable, column: number): boolean =>
@@ -112,11 +118,15 @@ function findSizeOfBareFigure(limitCell: LimitCell, isPreview: boolean): number 
   const { line, column, article, sale } = limitCell;
   const headingWords = wordsOf(line.table.headingOf(column)).split(' ');
   const namedSize = headingWords.map((word) => findSize(word, limitCell)).find(Boolean);
-  if (namedSize) return namedSize;
   const caseSize = Number(article.caseSize);
+  const example = describeExample(line, { ...sale, caseSize });
+  if (namedSize) {
+    const otherAnswer = askAgainstHeading(line, 'LIMIT_IN', ['UNIT', 'CASE'], column, example);
+    if (!otherAnswer) return namedSize;
+    return otherAnswer === 'CASE' ? caseSize : 1;
+  }
   if (caseSize <= 1 && !sale.piece) return 1;
   const likelyAnswer = sale.isOfCase || sale.piece ? 'CASE' : 'UNIT';
-  const example = describeExample(line, { ...sale, caseSize });
   const answer = line.ask('LIMIT_IN', ['UNIT', 'CASE'], column, isPreview ? undefined : likelyAnswer, example);
   return answer === 'CASE' ? caseSize : 1;
 }

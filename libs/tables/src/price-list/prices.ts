@@ -10,7 +10,7 @@ import { isBnn } from './bnn';
 import { findTierQuantity } from './columns';
 import { decimal, holdsMostly, estimateFigure, smallestFigure, type Figures } from './figures';
 import { estimateCaseSize } from './goods';
-import { askOrGuess } from './guesses';
+import { askAgainstHeading, askOrGuess, prepareFiguresQuestion } from './guesses';
 import type { ListedArticle, PriceLine, PriceListKnown, PriceTable } from './meanings';
 import { measureOf } from './packs';
 import type { Sale } from './sale-cost';
@@ -106,6 +106,7 @@ export class Prices {
   private readonly shopHeading;
   private readonly discountSign;
   private readonly areDiscountsAmounts;
+  private readonly discountFigures;
   private readonly isShopPriceOfCase;
 
   constructor(
@@ -117,6 +118,8 @@ export class Prices {
     this.shopHeading = table.headingFor('priceAlone');
     this.discountSign = findSignOfMoney(table.headingFor('discount'), known.currency);
     this.areDiscountsAmounts = this.discountSign && !canOnlyBePercentages(table, priceColumn, this.discountSign);
+    const seemAmounts = this.areDiscountsAmounts || table.hasMostly('discount', (text) => /\p{Sc}/u.test(text));
+    this.discountFigures = prepareFiguresQuestion(table, 'discount', seemAmounts);
     this.isShopPriceOfCase = doShopPricesReachCasePrices(table, priceColumn);
   }
 
@@ -128,8 +131,9 @@ export class Prices {
    */
   read(line: PriceLine, listedPrice: number, sale: Sale, taxRate: number, hasTax: boolean): ArticlePrices {
     const factorWithoutTax = hasTax ? withoutTax(sale.factor, taxRate) : sale.factor;
-    const toNetUnitPrice = factorWithoutTax * this.shareAfterDiscount(line);
-    const netUnitPrice = listedPrice * toNetUnitPrice;
+    const { share = 0, amount = 0 } = this.readDiscount(line);
+    const toNetUnitPrice = (price: number) => (price - amount) * (factorWithoutTax * (1 - share));
+    const netUnitPrice = toNetUnitPrice(listedPrice);
     const wholeRow = undefined;
     if (netUnitPrice < smallestFigure) throw line.refuse('NOT_A_FIGURE', wholeRow, { text: decimal(listedPrice) });
 
@@ -152,39 +156,45 @@ export class Prices {
     };
   }
 
-  /** Returns the share of the price that is left after the row's discount, such as 0.95 for 5 %. */
-  private shareAfterDiscount(line: PriceLine): number {
-    const discount = this.figures.in(line, 'discount');
-    if (!discount) return 1;
-    const answer = line.ask('DISCOUNT', ['TAKE_OFF', 'IGNORE'], 'discount');
-    if (answer === 'IGNORE') return 1;
-    if (this.discountSign && !line.text('discount').includes('%')) {
-      if (this.areDiscountsAmounts) throw line.refuse('DISCOUNT_IS_AMOUNT', 'discount');
-      line.doubt('READ_AS_PERCENTAGE', 'discount');
+  /** Returns what is taken off a listed price: a `share` such as 0.05, or an `amount`. */
+  private readDiscount(line: PriceLine): { share?: number; amount?: number } {
+    const text = line.text('discount');
+    const isBareFigure = /[1-9]/.test(text) && !text.includes('%');
+    const kind = isBareFigure ? this.discountFigures.ask(line) : undefined;
+    const discount = kind === 'AMOUNTS' ? this.figures.moneyIn(line, 'discount') : this.figures.in(line, 'discount');
+    if (!discount || line.ask('DISCOUNT', ['TAKE_OFF', 'IGNORE'], 'discount') === 'IGNORE') return {};
+    if (kind === 'AMOUNTS') return { amount: discount };
+    if (this.discountSign && isBareFigure) {
+      if (!this.areDiscountsAmounts) line.doubt('READ_AS_PERCENTAGE', 'discount');
+      else if (!kind) throw line.refuse('DISCOUNT_IS_AMOUNT', 'discount');
     }
-    return 1 - (isPercentage(line, 'discount', discount) ? discount / 100 : discount);
+    return { share: isPercentage(line, 'discount', discount) ? discount / 100 : discount };
   }
 
   /**
-   * Reads the row's tiers. Each has its quantity in its heading, or in the column before its price.
+   * Reads the row's tiers. Each has its quantity in a column, or else in its heading.
    * @param toNetUnitPrice turns a listed price into the price of one unit without tax
    * @param unitsPriced the units that a listed quantity of 1 stands for. A list that prices cases counts in cases.
    */
-  private readTiers(line: PriceLine, toNetUnitPrice: number, unitsPriced: number): Tier[] {
-    const { tierPrice: priceColumns = [], from: quantityColumns = [] } = this.table.columns;
+  private readTiers(line: PriceLine, toNetUnitPrice: (price: number) => number, unitsPriced: number): Tier[] {
+    const priceColumns = this.table.columnsFor('tierPrice').sort((left, right) => left - right);
+    const quantityColumns = this.table.columnsFor('from').sort((left, right) => left - right);
     const tiers: Tier[] = [];
-    for (const priceColumn of priceColumns.toSorted((left, right) => left - right)) {
-      const columnBefore = priceColumn - 1;
+    for (const [position, priceColumn] of priceColumns.entries()) {
+      const arePaired = quantityColumns.length === priceColumns.length;
+      const quantityColumn = arePaired
+        ? quantityColumns[position]
+        : quantityColumns.find((at) => at === priceColumn - 1);
       const quantityInHeading = Number(findTierQuantity(this.table.headingOf(priceColumn)));
-      const isQuantityInRow = !quantityInHeading && quantityColumns.includes(columnBefore);
-      const quantityInRow = isQuantityInRow ? this.figures.in(line, columnBefore) : undefined;
+      const quantityInRow = this.figures.in(line, quantityColumn);
       const price = this.figures.moneyIn(line, priceColumn);
       if (!price && !quantityInRow) continue;
 
-      const quantity = quantityInHeading || quantityInRow;
-      const emptyColumn = price ? columnBefore : priceColumn;
+      const quantity = quantityInRow || quantityInHeading;
+      const emptyColumn = price ? (quantityColumn ?? priceColumn - 1) : priceColumn;
       if (!price || !quantity) throw line.refuse('NOT_FILLED', emptyColumn);
-      tiers.push({ from: quantity * unitsPriced, price: price * toNetUnitPrice });
+      if (toNetUnitPrice(price) < smallestFigure) throw line.refuse('NOT_A_FIGURE', priceColumn);
+      tiers.push({ from: quantity * unitsPriced, price: toNetUnitPrice(price) });
     }
     return tiers;
   }
@@ -195,6 +205,10 @@ export class Prices {
     if (hasOnlyWords) return 0;
     const listedShopPrice = this.figures.moneyIn(line, 'priceAlone');
     if (!listedShopPrice) return 0;
+    // Beside a price for 100 g, a heading that names the case must not rule out a shop price for 100 g.
+    const mayBeSame = sale.factor !== 1 && !sale.isOfCase && mentions(this.shopHeading, 'case');
+    if (mayBeSame && askAgainstHeading(line, 'SHOP_PRICE_PER', ['SAME'], 'priceAlone'))
+      return listedShopPrice * sale.factor;
     const basis = this.findShopBasis(line, sale, listedShopPrice, netUnitPrice);
     return listedShopPrice * askForShopFactor(line, basis, this.known.isPreview);
   }

@@ -1,8 +1,10 @@
 // Works out how a listed price relates to one unit of an article, in two cases: the price is for a measure such as 100
 // g, or the list has a price for the whole case as well. The result is a `Sale`. For a jar of 500 g with a price for
 // 100 g, its `factor` is 5.
+import { wordsOf } from '../headings';
 import { decimal, roundingTolerance, type Figures } from './figures';
 import type { Goods } from './goods';
+import { askAgainstHeading } from './guesses';
 import { nameAt, type PriceLine } from './meanings';
 import { parseMeasuredAmount, measureOf, type Amount } from './packs';
 import { mentions } from './words';
@@ -56,13 +58,25 @@ export function saleByMeasure(pricedAmount: Amount, goods: Goods, line: PriceLin
   return unit === '' ? { ...saleOfLooseGoods, caseSize } : undefined;
 }
 
+export const weightMeasures = ['KG', 'G', 'LB'];
+
+/** Finds the measure of bare weights in a heading such as "Weight (g)". The person can give another. */
+export function findWeightMeasure(line: PriceLine): string | undefined {
+  const stated = wordsOf(line.table.headingFor('weight')).split(' ').find(measureOf);
+  return stated && (askAgainstHeading(line, 'WEIGHT_IN', weightMeasures, 'weight')?.toLowerCase() ?? stated);
+}
+
 /**
  * Finds the usual weight of a piece that is billed by its weight. That weight can be in the unit ("about 2 kg"), in the
  * column of weights, or in the name ("Gouda ~4 kg").
  */
 function findWeighedPiece(line: PriceLine, unit: string, pricedAmount: Amount, figures: Figures): Sale['piece'] {
-  // A bare figure counts kilograms.
-  const weight = line.text('weight').replace(/^[\d.,]+$/, '$& kg');
+  // A bare figure counts kilograms, unless its heading names a measure of another size.
+  function withMeasure(figure: string): string {
+    const measure = findWeightMeasure(line) ?? 'kg';
+    return `${figure} ${measureOf(measure)?.size === 1 ? 'kg' : measure}`;
+  }
+  const weight = line.text('weight').replace(/^[\d.,]+$/, withMeasure);
   const name = isApproximate(line.text('name')) ? line.text('name') : '';
   const hasPricedMeasure = (text: string) => parseMeasuredAmount(text, figures.inText)?.unit === pricedAmount.unit;
   const source = [unit, weight, name].find(hasPricedMeasure) ?? '';

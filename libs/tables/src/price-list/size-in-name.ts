@@ -37,6 +37,16 @@ export const findUnclearSize = (line: PriceLine, goods: Goods) =>
  */
 export function askAboutSize(line: PriceLine, column: number, size: string, isForOneUnit: boolean): string {
   const { isKnownLayout } = line.table.report;
-  const guess = { likely: isKnownLayout && !isForOneUnit ? 'AS_OTHERS' : 'UNIT', isOpen: !isKnownLayout && !isForOneUnit };
-  return askOrGuess(line, code, ['UNIT', 'KILOGRAM', 'AS_OTHERS'], column, guess, describeExample(line, { unit: size }));
+  const guess = {
+    likely: isKnownLayout && !isForOneUnit ? 'AS_OTHERS' : 'UNIT',
+    isOpen: !isKnownLayout && !isForOneUnit,
+  };
+  return askOrGuess(
+    line,
+    code,
+    ['UNIT', 'KILOGRAM', 'AS_OTHERS'],
+    column,
+    guess,
+    describeExample(line, { unit: size }),
+  );
 }

@@ -1,79 +1,26 @@
-// Finds out whether the prices of a list include tax, and at which rate. The column for tax can have rates ("7 %"),
+// Finds the rate of tax for each row of a price list. The column for tax can have rates ("7 %"),
 // keys that stand for rates ("1" and "2"), or amounts ("0.14" beside a price of 2.00). An "implied" rate is one that
 // follows from such amounts. `line.ask` returns the answer of the person who imports the list, or else the proposed
 // answer. If there is neither, it throws, and the row waits.
-// `askOrGuess` goes on with the `likely` answer instead. The list is read again after each answer. `report.answerTo`
+// The list is read again after each answer. `report.answerTo`
 // looks up an answer for this list, `earlier` one for a former list, and `given` either.
 import { sortBy, uniq } from 'es-toolkit';
 import { textIn } from '../cell';
 import { isPercentage, looksLikePercentage } from '../list/percentages';
 import { bnnTaxRates, isBnn } from './bnn';
-import { decimal, holdsMostly, isBlank, estimateFigure, roundingTolerance, type Figures } from './figures';
-import { askOrGuess } from './guesses';
+import { decimal, isBlank, estimateFigure, roundingTolerance, type Figures } from './figures';
+import { prepareFiguresQuestion } from './guesses';
 import type { PriceLine, PriceListKnown, PriceTable } from './meanings';
 import { sectionRateFinder } from './section-rates';
 import { estimateHighestPrice, exceedsTypingError, listTellingLines, recurAtAnyPrice } from './unfit-amounts';
-import { excludesTax, findSignOfMoney, includesTax, means, mentions, namesTaxCode, type SignOfMoney } from './words';
+import { findSignOfMoney, includesTax, means, namesTaxCode, type SignOfMoney } from './words';
 
 /** A rate of 50 % or more is taken for a mistake. */
-const impossibleRate = 0.5;
+export const impossibleRate = 0.5;
 /** Hardly any goods have a higher rate than 27 %. */
 const highestUsualRate = 0.27;
 /** A list has at most this many different rates, or keys for them. */
 const mostRates = 6;
-
-/**
- * Returns the function that asks whether the prices of a column include tax. The heading usually proposes the answer.
- * Nothing is proposed (`isOpen`) if only a note such as "All prices include VAT" says so. If the list says nothing
- * about tax, a person who previews it has to answer too, unless the rate is 0.
- */
-export function inclusionAsker(table: PriceTable, priceColumn: number, notes: readonly string[], isPreview = false) {
-  const { columns, chosen, report } = table;
-  const heading = table.headingOf(priceColumn);
-  const isChosenAsPlainPrice = chosen.get(priceColumn) === 'price';
-  const isGross = columns.grossPrice?.includes(priceColumn) || (includesTax(heading) && !isChosenAsPlainPrice);
-  const note = isGross ? undefined : findNoteOnIncludedTax(table, heading, notes);
-  const answerByHeading = isGross ? 'YES' : 'NO';
-  // If a note in the last list said that its prices include tax, this list may only lack the note. So "no" is not
-  // proposed.
-  const mayLackNote = !isGross && report.earlier('WITH_TAX') === 'YES';
-  const hasNetNote = notes.some((text) => mentions(text, 'price') && !mentions(text, 'shop') && excludesTax(text));
-  // A note such as "Prices without VAT" outweighs what the person said about an earlier list.
-  if (hasNetNote) report.forget('TAX_INCLUDED:NO');
-  const isNet =
-    !includesTax(heading) &&
-    (hasNetNote || excludesTax(heading) || isBnn(table) || isBelowGrossPrice(table, priceColumn));
-  const isUnstated = isPreview && !isGross && !isNet;
-  const guess = { likely: answerByHeading, isOpen: mayLackNote || isUnstated };
-  return (line: PriceLine, column: number, rate?: number): boolean => {
-    if (note) {
-      const values = { text: note.slice(0, 120) };
-      return askOrGuess(line, 'WITH_TAX', ['YES', 'NO'], column, { likely: 'YES', isOpen: true }, values) === 'YES';
-    }
-    if (isUnstated && rate === 0) return false;
-    return askOrGuess(line, `TAX_INCLUDED:${answerByHeading}`, ['YES', 'NO'], column, guess) === 'YES';
-  };
-}
-
-/** Whether another column has the same prices with tax. */
-function isBelowGrossPrice(table: PriceTable, priceColumn: number): boolean {
-  return [...table.heading.cells.keys()].some((index) => {
-    if (!includesTax(table.headingOf(index)) || mentions(table.headingOf(index), 'shop')) return false;
-    return holdsMostly(table, (line) => {
-      const rate = estimateFigure(line.cell(index)) / estimateFigure(line.cell(priceColumn)) - 1;
-      return rate ? rate > 0 && rate < impossibleRate : undefined;
-    });
-  });
-}
-
-/** Finds a heading or a note that says that the supplier's prices include tax. */
-function findNoteOnIncludedTax(table: PriceTable, priceHeading: string, notes: readonly string[]): string | undefined {
-  return [priceHeading, table.headingFor('tax'), ...notes].find((text) => {
-    if (!includesTax(text) || mentions(text, 'shop')) return false;
-    // Against the heading "Net price", only a note that speaks of prices counts.
-    return mentions(text, 'price') || !mentions(priceHeading, 'net');
-  });
-}
 
 /** Compares amounts of tax with the prices. An amount is the price with tax less the price, or else the tax cell. */
 class TaxAmounts {
@@ -106,24 +53,51 @@ class TaxAmounts {
   }
 }
 
+/** Settles whether the column for tax has amounts, and which rates they imply. Heading and cells only propose that. */
+function examineAmounts(table: PriceTable, priceColumn: number, currency: string, arePricesTaxed: boolean) {
+  const taxTexts = listTaxTexts(table);
+  const grossColumn = table.columns.grossPrice?.find((index) => index !== priceColumn);
+  const sign = findSignOfMoney(table.headingFor('tax'), currency);
+  function compare(isTaxInPrice: boolean, signOfMoney: SignOfMoney) {
+    const amounts = new TaxAmounts(priceColumn, grossColumn, isTaxInPrice);
+    const hasPercentages = taxTexts.some((text) => text.includes('%'));
+    // Among percentages, only a bare 0 can be read as an amount.
+    return { amounts, impliedRates: hasPercentages ? [0] : findImpliedRates(table, amounts, signOfMoney) };
+  }
+
+  // "Gross price" can also mean the price before a discount, so the person's answer outweighs the heading.
+  const isGross = includesTax(table.headingOf(priceColumn)) && table.report.given('TAX_INCLUDED:YES') !== 'NO';
+  const asHeaded = compare(isGross && sign !== undefined, sign);
+  const seemAmounts =
+    grossColumn === undefined &&
+    taxTexts.length > 0 &&
+    areAmounts(table, asHeaded.amounts, asHeaded.impliedRates, sign);
+  const { answer, ask } = prepareFiguresQuestion(table, 'tax', seemAmounts);
+  return {
+    ...(answer === 'AMOUNTS' ? compare(arePricesTaxed, 'certain') : asHeaded),
+    taxTexts,
+    grossColumn,
+    hasAmounts: answer ? answer === 'AMOUNTS' : seemAmounts,
+    isHeadingOverruled: sign && !seemAmounts,
+    askAboutFigures: ask,
+  };
+}
+
 /** Returns the function that reads a row's rate, as a fraction such as 0.07. */
-export function rateReader(table: PriceTable, figures: Figures, priceColumn: number, known: PriceListKnown) {
+export function rateReader(
+  table: PriceTable,
+  figures: Figures,
+  priceColumn: number,
+  known: PriceListKnown,
+  arePricesTaxed: boolean,
+) {
   const defaultRate = known.taxRate === undefined ? undefined : Number(known.taxRate);
   // If the list has no column for tax, a preview asks `ALL:tax`. Its answer counts for all rows, and the person can
   // make exceptions for single rows. Otherwise the question for a missing rate is `TAX_RATE`.
   const asksForAllRows = known.isPreview && !table.columns.tax && !table.report.given('TAX_RATE');
   const rateQuestion = asksForAllRows ? 'ALL:tax' : 'TAX_RATE';
-  const taxTexts = listTaxTexts(table);
-  const grossColumn = table.columns.grossPrice?.find((index) => index !== priceColumn);
-  const signOfMoney = findSignOfMoney(table.headingFor('tax'), known.currency);
-  // "Gross price" can also mean the price before a discount, so the person's answer outweighs the heading.
-  const isGross = includesTax(table.headingOf(priceColumn)) && table.report.given('TAX_INCLUDED:YES') !== 'NO';
-  const amounts = new TaxAmounts(priceColumn, grossColumn, isGross && signOfMoney !== undefined);
-  const hasPercentages = taxTexts.some((text) => text.includes('%'));
-  // Among percentages, only a bare 0 can be read as an amount.
-  const impliedRates = hasPercentages ? [0] : findImpliedRates(table, amounts, signOfMoney);
-  const hasAmounts =
-    grossColumn === undefined && taxTexts.length > 0 && areAmounts(table, amounts, impliedRates, signOfMoney);
+  const { amounts, impliedRates, taxTexts, grossColumn, hasAmounts, isHeadingOverruled, askAboutFigures } =
+    examineAmounts(table, priceColumn, known.currency, arePricesTaxed);
   const keys = hasAmounts ? [] : findKeys(table, taxTexts);
   const areImpliedRatesPlausible =
     impliedRates.every((rate) => rate <= highestUsualRate) &&
@@ -147,16 +121,17 @@ export function rateReader(table: PriceTable, figures: Figures, priceColumn: num
     const sectionRate = hasOwnRate ? undefined : findSectionRate(line, section);
     if (sectionRate) return askRate(line, sectionRate.code, 'tax', sectionRate.proposed);
     if (means(text, 'exempt')) return 0;
+    const isBareFigure = isListed && !text.includes('%');
+    if (isBareFigure && /[1-9]/.test(text) && !isBnn(table)) askAboutFigures(line);
     if (isListed && keys.includes(text)) {
       // BNN is the format of German organic wholesalers, whose keys have known rates.
       const proposedPercent = isBnn(table) ? bnnTaxRates[text] : undefined;
       return askRate(line, `TAX_KEY:${text}`, 'tax', proposedPercent);
     }
     if (!isBlank(text)) {
-      const isBareFigure = isListed && !text.includes('%');
       if (hasAmounts && isBareFigure) return askAboutImpliedRate(line, 'tax');
       const listedRate = figures.in(line, 'tax') ?? 0;
-      if (signOfMoney && listedRate > 0 && isBareFigure) line.doubt('READ_AS_PERCENTAGE', 'tax');
+      if (isHeadingOverruled && listedRate > 0 && isBareFigure) line.doubt('READ_AS_PERCENTAGE', 'tax');
       return isPercentage(line, 'tax', listedRate) ? listedRate / 100 : listedRate;
     }
     // The row names no tax. A price of 2.00 beside 2.14 with tax still shows a rate of 7 %.
