@@ -6,6 +6,7 @@ import type { ListKind, TakenLine } from '../list/kind';
 import { namesOtherCurrency } from '../units';
 import { articleReader } from './article';
 import { bnnFilter, isBnn, withBnnHeadings } from './bnn';
+import { saleChoices } from './chosen-sale';
 import { settleCodes } from './codes';
 import { decideChosenPrices, decideColumns } from './columns';
 import { asPlainTable } from './layout';
@@ -33,7 +34,7 @@ export const prices: ListKind<Meaning, ListedArticle, PriceListKnown> = {
   meanings,
   // More than one column can have these meanings. A `tierPrice` applies from the quantity in `from` on.
   several: ['variety', 'from', 'tierPrice'],
-  // The person can type one value for all rows in place of these columns.
+  // The person can type one value for all rows in place of these columns, or for their empty cells.
   constants: ['unit', 'tax'],
   // For these, a heading counts even if only one of its words is known.
   takesProposed: ['code', 'name', 'article', 'variety', 'section', 'unit', 'content', 'from'],
@@ -42,6 +43,10 @@ export const prices: ListKind<Meaning, ListedArticle, PriceListKnown> = {
     ['name', 'article'],
     ['price', 'unitPrice', 'casePrice', 'grossPrice'],
   ],
+  groups: {
+    options: saleChoices,
+    isUnclear: (table) => !(['unit', 'content', 'pack', 'priceUnit'] as const).some((meaning) => table.has(meaning)),
+  },
   readsAllSheets: true,
   reshape: (rows) => asPlainTable(withBnnHeadings(rows)),
   decide: decideColumns,
@@ -90,7 +95,7 @@ const scaledPrices = /\b(?:cents?|centimes|céntimos|pence)\b|\(p\)|[('’] ?(?:
 /** Matches what may name a currency in a sentence: a sign, or three capitals after "in" or after a bracket. */
 const currencyInSentence = /\p{Sc}|(?<=\b(?:in|en|em|IN|EN) |\()[A-Z]{3}\b/gu;
 
-/** Reports why the columns with prices can't be read. Returns whether there is such a fault. */
+/** Reports why the columns with prices can't be read. Returns whether there is such a fault. A person can overrule a heading that names another currency. */
 function reportPriceFault(table: PriceTable, currency: string): boolean {
   const { columns, report, heading, prefix } = table;
   const headings = priceColumnsOf(table).map((index) => table.headingOf(index));
@@ -101,9 +106,11 @@ function reportPriceFault(table: PriceTable, currency: string): boolean {
   const areTablesSideBySide = hasSeveralPrices && hasSeveralNames && headings[0] === headings[1];
   if (areTablesSideBySide) report.fail('SIDE_BY_SIDE', { place });
   else if (columns.price && columns.unitPrice) report.fail('SEVERAL_PRICES', { place, text: headings.join(', ') });
-  else if (foreignHeading && !hasSeveralPrices)
-    report.fail('PRICES_IN_OTHER_CURRENCY', { place, text: foreignHeading, currency });
-  else return false;
+  else if (foreignHeading && !hasSeveralPrices) {
+    const values = { place, text: foreignHeading, currency };
+    if (report.mayAsk('CURRENCY:HEADING')) return report.require('CURRENCY:HEADING', ['OWN'], values) !== 'OWN';
+    report.fail('PRICES_IN_OTHER_CURRENCY', values);
+  } else return false;
   return true;
 }
 
@@ -169,5 +176,6 @@ function describeShape(line: TakenLine<Meaning, ListedArticle>): string {
     hasLowerPrices,
     lacksDeposit,
     lacksShopPrice,
+    line.choice,
   ].join('|');
 }
