@@ -84,6 +84,30 @@ export async function send(page: Page, button: string, fields: Record<string, st
 /** Shows a list's preview with the changes, as the Enter key does. */
 export const updatePreview = (page: Page): Promise<void> => page.locator('.list-preview > button').press('Enter');
 
+/** Unfolds the parts of a list's preview that are folded into one line, such as its grid and its rows. */
+export async function unfoldPreview(page: Page): Promise<void> {
+  const folded = page.locator('.list-preview details.stage:not([open]) > summary');
+  while ((await folded.count()) > 0) await folded.first().click();
+}
+
+/** Says in the grid of a list's preview what a column means, by the column's letter. */
+export async function chooseMeaning(page: Page, column: string, meaning: string): Promise<void> {
+  await unfoldPreview(page);
+  await page.locator(`select[name="column.${column}"]`).selectOption(meaning);
+}
+
+/** Returns the text of a list's rows as they will be saved. */
+export async function readSavedRows(page: Page): Promise<string> {
+  await unfoldPreview(page);
+  return (await page.getByRole('table', { name: 'Rows as they will be saved' }).allInnerTexts()).join('\n');
+}
+
+/** Opens the inputs that correct a row of a list's preview. */
+export async function editRow(page: Page, row: number): Promise<void> {
+  await unfoldPreview(page);
+  await page.getByText(`Edit row ${row}`, { exact: true }).first().click();
+}
+
 /**
  * Confirms the columns in the preview of a list, unless a list with its headings was imported before. If a statement
  * has no signs, it answers that the money came in.

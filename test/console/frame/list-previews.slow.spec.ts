@@ -5,7 +5,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { describeInBrowser, openPhoneLike } from '../browser/browser';
-import { answerAsUsual, confirmColumns, paper, send, signIn, updatePreview } from '../driver';
+import { answerAsUsual, confirmColumns, editRow, paper, send, signIn, unfoldPreview, updatePreview } from '../driver';
 import type { HttpPage } from '../driver/http-page';
 
 /** Each list leaves a question open, and `answer` answers it. */
@@ -125,7 +125,7 @@ describeInBrowser('Every import', () => {
     }
 
     await step('a changed answer leads to the new preview, and saves nothing', async () => {
-      await page.getByLabel('Sale', { exact: true }).check();
+      await page.getByLabel('Kind of action in').selectOption('Sale');
       await press(page);
       expect(await page.getByRole('alert').innerText()).toContain('Nothing is imported yet.');
       const { recordedActions } = await village.by.coordinator.ask('{ recordedActions(first: 1) { nodes { id } } }');
@@ -135,7 +135,7 @@ describeInBrowser('Every import', () => {
     await step('a statement asks about an unknown payer, and is refused while no row is chosen', async () => {
       await (await choose(coordinator, bank, `${bank.headings}\n2025-12-23;Payer;+5.00`)).click();
       await confirmColumns(coordinator);
-      expect(await coordinator.locator('#questions').innerText()).toContain('1 payment has no clear match');
+      await coordinator.getByText('Choose what 1 payment is for.').waitFor();
       await expect(send(coordinator, 'Enter selected payments')).rejects.toThrow('Nothing is selected.');
     });
 
@@ -160,7 +160,7 @@ describeInBrowser('Every import', () => {
       await phone.getByRole('button', { name: 'Confirm the columns' }).click();
       const importButton = phone.getByRole('button', { name: 'Import 1 member' });
       await importButton.waitFor();
-      await phone.getByText('Edit row 2').click();
+      await editRow(phone, 2);
       await phone.getByLabel('Cell B2').fill('Guder');
       await phone.getByRole('button', { name: 'Update preview' }).click();
       await importButton.waitFor();
@@ -195,6 +195,7 @@ it('Every import saves a list in which a cell was emptied in the preview', async
     await page.getByRole('button', { name: 'Preview' }).click();
     await answerAsUsual(page);
     await confirmColumns(page);
+    await unfoldPreview(page);
     const folded = page.locator('details.edit:not([open]) > summary');
     while ((await folded.count()) > 0) await folded.first().click();
     await page.getByLabel('Cell B2').fill('');

@@ -3,7 +3,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
-import { answerAsUsual, confirmColumns, send, signIn, updatePreview } from '../driver';
+import { answerAsUsual, chooseMeaning, confirmColumns, editRow, readSavedRows, send, signIn, updatePreview } from '../driver';
 
 /** A workbook with old prices in its first sheet, and a hidden last row in its second. */
 function offer(...lines: string[]) {
@@ -22,7 +22,7 @@ test('A person chooses the sheet and the heading row of an imported workbook, an
   const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
   const [page, books] = await signIn(server, village, [village.by.coordinator, village.by.treasurer]);
   const text = () => page.getByRole('main').innerText();
-  const saved = (on = page) => on.getByRole('table', { name: 'Rows as they will be saved' }).innerText();
+  const saved = (on = page) => readSavedRows(on);
   const update = (on = page) => updatePreview(on);
   const table = ['Product catalogue;;Price list', 'Kitu;Kipimo;Bei', 'Millet;jar;2.00', 'Sorghum;jar;3.00'];
 
@@ -44,15 +44,14 @@ test('A person chooses the sheet and the heading row of an imported workbook, an
   await step('chooses a sheet and its heading row, and takes its hidden row', async () => {
     await bring(...table);
     await confirmColumns(page);
-    await page.getByText('Change the columns').click();
     await page.getByLabel('Sheet', { exact: true }).selectOption('Offer');
     await update();
     expect(await text()).toContain('The sheet “Last year” was not read.');
     await page.getByLabel('Row with the headings').selectOption('2: Kitu · Kipimo · Bei');
     await update();
     expect(await flawsOf(page)).toEqual([]);
-    await page.locator('select[name="field.name.0"]').selectOption('A: Kitu (Millet)');
-    await page.locator('select[name="field.price.0"]').selectOption('C: Bei (2.00)');
+    await chooseMeaning(page, 'A', 'Name');
+    await chooseMeaning(page, 'C', 'Price');
     await page.locator('[name="answer.ALL:tax"]').fill('7');
     await page.getByLabel('Yes, read hidden rows too').check();
     await confirmColumns(page);
@@ -80,7 +79,7 @@ test('A person chooses the sheet and the heading row of an imported workbook, an
       Grain: ['Name;Unit;Price;Jumla', 'Teff;jar;9.00;4.00'],
       Pulses: ['Name;Jumla;Unit;Price', 'Lentils;5.00;jar;8.00'],
     });
-    await page.locator('select[name="field.price.0"]').selectOption('D');
+    await chooseMeaning(page, 'D', 'Price');
     await page.locator('[name="answer.ALL:tax"]').fill('19');
     await update();
     await page.getByLabel('Sheet', { exact: true }).selectOption('Pulses');
@@ -118,7 +117,7 @@ test('A person chooses the sheet and the heading row of an imported workbook, an
     await bringSheets({ Drinks: ['Item;Unit;Net price', 'Juice;bottle;2.00', 'Wine;bottle;9.00'] });
     await page.locator('[name="answer.ALL:tax"]').fill('5');
     await update();
-    await page.getByText('Edit row 3').click();
+    await editRow(page, 3);
     await page.locator('[name="answer.ROW:tax:3"]').fill('23');
     await update();
     await page.getByLabel('Row with the headings').selectOption('1');
@@ -141,13 +140,12 @@ test('A person chooses the sheet and the heading row of an imported workbook, an
 
   await step('keeps a column that is chosen together with the heading row, also over a wrong row', async () => {
     await bringSheets({ Nuts: ['Offer;of;this;May', 'Product;Unit;Price;Jumla', 'Cashews;bag;9.00;4.00'] });
-    const priceColumn = () => page.locator('select[name="field.price.0"]');
-    await priceColumn().selectOption('D');
+    await chooseMeaning(page, 'D', 'Price');
     for (const row of ['2', '1', '2']) {
       await page.getByLabel('Row with the headings').selectOption(row);
       await update();
     }
-    expect(await priceColumn().inputValue()).toBe('D');
+    expect(await page.getByLabel('D: Jumla').inputValue()).toBe('price');
   });
 
   await step('says once that a text of the bank means a balance', async () => {
@@ -159,7 +157,7 @@ test('A person chooses the sheet and the heading row of an imported workbook, an
     };
     await paste(15);
     await confirmColumns(books);
-    await books.getByText('Edit row 2').click();
+    await editRow(books, 2);
     await books.getByLabel('Leave out row 2').check();
     await update(books);
     await books.getByLabel('Yes, leave out all such rows').check();

@@ -4,7 +4,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { evidence, found } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
-import { confirmColumns, paper, signIn, updatePreview } from '../driver';
+import { chooseMeaning, confirmColumns, editRow, paper, signIn, unfoldPreview, updatePreview } from '../driver';
 import { submission } from '../driver/form';
 import type { HttpPage } from '../driver/http-page';
 
@@ -32,15 +32,14 @@ test('A coordinator imports a list of members', async () => {
     await upload('Kundi;Tels.;Mahali\nAmbo Mill;0911223344;Ambo\nSara Alemu;0922;Ambo');
     await page.getByText('The column “Business name” was not found.').waitFor();
     await page.getByLabel('Business name').selectOption('A: Kundi (Ambo Mill)');
-    await page.getByText(/more fields$/).click();
-    await page.getByLabel('Phone', { exact: true }).selectOption('B');
-    await page.getByLabel('Village or town').selectOption('C');
+    await chooseMeaning(page, 'B', 'Phone');
+    await chooseMeaning(page, 'C', 'Village or town');
     await confirmColumns(page);
-    await page.getByText('Edit row 3').click();
+    await editRow(page, 3);
     await page.getByLabel('Cell B3').fill('0922334455');
     await enter('Import 2 members');
     await page.getByText('Nothing is imported yet.').waitFor();
-    await page.getByText('Ambo, +251922334455').waitFor();
+    await page.locator('#rows-TAKEN').getByText('Ambo, +251922334455').waitFor();
     expect(await flawsOf(page)).toEqual([]);
     await enter('Import 2 members');
     await page.getByText('2 members added').waitFor();
@@ -50,7 +49,7 @@ test('A coordinator imports a list of members', async () => {
     // Another browser gets the choices too.
     [page] = await signIn(server, village, [village.by.coordinator]);
     await upload('Kundi;Tels.;Mahali\nAmbo Mill;0911223344;Guder\nSara Alemu;0933445566;Holeta\nPresser 0;;');
-    await page.getByText('These are your choices from an earlier list').waitFor();
+    await page.getByText('As last time').waitFor();
     await page.getByText('0 new, 1 changed, 1 unchanged.').waitFor();
     expect(await page.locator('del, ins').allInnerTexts()).toEqual(['Ambo', 'Guder']);
     expect(await flawsOf(page)).toEqual([]);
@@ -82,6 +81,7 @@ test('A coordinator imports a list of members', async () => {
     await coordinator.getByLabel('paste them here').fill(['Business name;Contact person', ...rows].join('\n'));
     await coordinator.getByRole('button', { name: 'Preview' }).click();
     await confirmColumns(coordinator);
+    await unfoldPreview(coordinator);
     await coordinator.getByRole('button', { name: 'Next' }).click();
     await coordinator.getByText('51–100 of 230').waitFor();
     await coordinator.getByLabel('Signed list').setInputFiles(paper);

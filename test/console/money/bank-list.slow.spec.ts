@@ -5,7 +5,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { flawsOf, lookAt, withScript } from '../browser/browser';
-import { choose, confirmColumns, send, signIn, updatePreview, type Page } from '../driver';
+import { choose, chooseMeaning, confirmColumns, editRow, send, signIn, updatePreview, type Page } from '../driver';
 
 test('A treasurer uploads a bank statement, previews its rows, and enters them as payments and expenses', async () => {
   const server = await SpawnedServer.here();
@@ -27,7 +27,7 @@ test('A treasurer uploads a bank statement, previews its rows, and enters them a
   await step('is uploaded as a file, and the preview shows how each row will be booked', async () => {
     const rows = ['18/12/2025;PRESSER 1;250,00', '19/12/2025;CHARGE;-3,50', '20/12/2025;PRESSER 0;many'];
     await bring('list.csv', Buffer.from(['Date;Libellé;Montant', ...rows].join('\r\n'), 'latin1'));
-    await treasurer.getByText('This row has no clear amount').waitFor();
+    await treasurer.locator('#rows-WRONG').getByText('This row has no clear amount').waitFor();
     expect(await treasurer.getByRole('button', { name: /^Enter/ }).count()).toBe(0);
     await treasurer.getByRole('button', { name: 'Leave out this row' }).click();
     expect(await payments(treasurer).locator('tbody tr').allInnerTexts()).toEqual([
@@ -62,8 +62,8 @@ test('A treasurer uploads a bank statement, previews its rows, and enters them a
     const list = (amount: string) => `Siku;Nani;Toka;Ingia\n2025-12-21;PRESSER 1;;${amount}\n2025-12-22;FEE;3,50;`;
     await bring('list.csv', list('70,00'));
     await treasurer.getByText('The column “Amount” was not found').waitFor();
-    await treasurer.getByLabel('Money paid out').selectOption('C');
-    await treasurer.getByLabel('Money received').selectOption('D');
+    await chooseMeaning(treasurer, 'C', 'Money paid out');
+    await chooseMeaning(treasurer, 'D', 'Money received');
     await confirmColumns(treasurer);
     await treasurer.getByLabel('Another member').first().fill('Presser 1');
     await treasurer.getByRole('button', { name: /^Enter/ }).click();
@@ -75,7 +75,7 @@ test('A treasurer uploads a bank statement, previews its rows, and enters them a
     const rows = ['2025-12-27;SERVICE A;120.00;-3.34;116.66', '2025-12-28;SERVICE B;61.00;-1.00;60.00'];
     await bring('list.csv', ['Date;Name;Gross;Fee;Net', ...rows].join('\n'));
     for (const field of [0, 1]) await treasurer.getByLabel('Another member').nth(field).fill('Presser 0');
-    await treasurer.getByText('Edit row 3').first().click();
+    await editRow(treasurer, 3);
     await treasurer.getByLabel('Cell A3').fill('2025-12-01');
     await treasurer.getByRole('button', { name: /^Enter/ }).click();
     await treasurer.getByText('Nothing is imported yet').waitFor();

@@ -1,7 +1,7 @@
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
-import { answerAsUsual, confirmColumns, send, signIn, updatePreview } from '../driver';
+import { answerAsUsual, chooseMeaning, confirmColumns, editRow, readSavedRows, send, signIn, updatePreview } from '../driver';
 
 test('A coordinator answers the import’s questions about unusual rows of a price list', async () => {
   const server = await SpawnedServer.here();
@@ -29,13 +29,13 @@ test('A coordinator answers the import’s questions about unusual rows of a pri
     await bring(...list);
     await page.getByLabel('Unit for all rows').fill('m');
     await confirmColumns(page);
-    await page.getByText('Edit row 3').click();
+    await editRow(page, 3);
     await page.getByLabel('Unit in row 3').fill('sheet');
     await update();
     await send(page, 'Import price list');
     expect(await stored('unit')).toEqual(['m', 'sheet']);
     await bring(...list);
-    expect(await page.getByRole('table', { name: 'Rows as they will be saved' }).innerText()).not.toContain('sheet');
+    expect(await readSavedRows(page)).not.toContain('sheet');
   });
 
   await step('stores the limits that the preview shows', async () => {
@@ -53,7 +53,7 @@ test('A coordinator answers the import’s questions about unusual rows of a pri
     await answerAsUsual(page);
     await confirmColumns(page);
     expect(await rate.count()).toBe(1);
-    expect(await text()).toMatch(/No fixed case\s+7%/);
+    expect(await readSavedRows(page)).toMatch(/No fixed case\s+7%/);
     await send(page, 'Import price list');
   });
 
@@ -61,7 +61,7 @@ test('A coordinator answers the import’s questions about unusual rows of a pri
     await bring('Name;Unit;Net price;Members;VAT', 'Jam;jar;2.00;2.10;7%');
     const withoutTax = page.getByLabel('No, they are without tax');
     expect(await withoutTax.isChecked()).toBe(true);
-    await page.getByLabel('Price', { exact: true }).selectOption('D');
+    await chooseMeaning(page, 'D', 'Price');
     await confirmColumns(page);
     expect(await withoutTax.isChecked()).toBe(false);
   });
@@ -144,7 +144,7 @@ test('A coordinator answers the import’s questions about unusual rows of a pri
   await step('imports a list of 200 columns after choosing another price', async () => {
     const more = Array.from({ length: 200 }, (_, at) => at);
     await bring(`Name;VAT;${more.map((at) => `Mill ${at}`).join(';')};Price`, `Batten;7%;${more.join(';')};2.00`);
-    await page.getByLabel('Price', { exact: true }).selectOption('E');
+    await chooseMeaning(page, 'E', 'Price');
     await page.getByLabel('No, ignore them all').check();
     await answerAsUsual(page);
     await confirmColumns(page);
@@ -163,7 +163,7 @@ test('A coordinator answers the import’s questions about unusual rows of a pri
     await bring('Name;Price;VAT;Discount', 'Oats;3.00;7%;5%');
     await page.locator('[name="answer.DISCOUNT"][value=IGNORE]').check();
     await update();
-    await page.getByLabel('Discount', { exact: false }).first().selectOption('Not used');
+    await chooseMeaning(page, 'D', 'Not used');
     await update();
     expect(await page.locator('[name="answer.DISCOUNT"]').count()).toBe(0);
   });

@@ -61,7 +61,7 @@ test('Two officers enter last year from a spreadsheet', async () => {
     await preview([headings.replace('Presser 1', 'Preser 1'), ...rows]);
     await coordinator.getByLabel('What is in column I').selectOption('Presser 1');
     await updatePreview(coordinator);
-    await coordinator.getByText('The action that begins in this row can’t be recorded.').waitFor();
+    await coordinator.locator('#rows-WRONG').getByText('The action that begins in this row can’t be recorded.').waitFor();
     await coordinator.getByText('May be the same as “Seed 3”').waitFor();
     expect(await flawsOf(coordinator)).toEqual([]);
     await coordinator.getByLabel('Leave out row 5').check();
@@ -164,7 +164,7 @@ test('Two officers enter last year from a spreadsheet', async () => {
       await coordinator.goto(`${address}?language=${language}`);
       const template = (await download(coordinator, 'CSV')).text.trim().replaceAll(',', ';');
       await preview([template, '2025-11-14;Purchase;Flour;Mill;7;Presser 0;3;kg;24;33;4', ';;;;;Presser 1;1;kg;8;11;']);
-      expect(await coordinator.getByRole('row').filter({ hasText: 'Mill' }).first().innerText()).toMatch(
+      expect(await coordinator.locator('#rows-ACTIONS tr').filter({ hasText: 'Mill' }).first().innerText()).toMatch(
         /36\.00.*8\.00/s,
       );
       await coordinator.getByRole('button', { name: 'Send 1 action for approval' }).waitFor();

@@ -20,8 +20,9 @@ export function withoutSubject(code: string): string {
  */
 export const isAboutOneRow = (question: string): boolean => /^ROW(?:_IS)?:/.test(question);
 
-/** These questions ask for the unit, the direction or the kind of a group of rows. */
-const groupQuestions = ['GROUP', 'PRICE_PER', 'PRICE_OF_PIECE', 'PLAIN_AMOUNTS', 'DIRECTION', 'KIND', 'KIND_OF'];
+/** These questions ask how a group of rows is read: its unit, its direction, its kind, or what its figures are. */
+const groupQuestions = [
+  'GROUP', 'PRICE_PER', 'PRICE_OF_PIECE', 'TAX_FIGURES', 'DISCOUNT_FIGURES', 'PLAIN_AMOUNTS', 'DIRECTION', 'KIND', 'KIND_OF'];
 
 export const isAboutGroup = (question: string): boolean => groupQuestions.includes(withoutSubject(question));
 

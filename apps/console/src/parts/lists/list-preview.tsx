@@ -14,7 +14,7 @@ import { takenRows, type LoadedList, type TakenRow } from './load-list';
 import { NextStep } from './next-step';
 import { listOpenFields, OpenQuestions } from './open-questions';
 import { Reading } from './reading';
-import { Rows, type SumUp } from './rows';
+import { Rows } from './rows';
 import { isAsked } from './said';
 
 interface Props<Value> extends Pick<MutationFormProps, 'mutation' | 'then' | 'done' | 'values' | 'children'> {
@@ -32,7 +32,10 @@ interface Props<Value> extends Pick<MutationFormProps, 'mutation' | 'then' | 'do
   readonly followUp?: ComponentChildren;
   /** Whether people choose something in the rows. */
   readonly asksInRows?: boolean;
-  readonly sumUp?: SumUp<TakenRow<Value>>;
+  /** Whether the table of rows says something about a row that the grid doesn't. The table is not folded then. */
+  readonly tellsMore?: (row: TakenRow<Value>) => boolean;
+  /** Such rows are folded into one line. */
+  readonly needsNoChoice?: (row: TakenRow<Value>) => boolean;
   /** What else the person can do with a row. It is folded away with the inputs that correct the row. */
   readonly rareSteps?: (row: TakenRow<Value>) => ComponentChildren;
   /** A field for each open question about a single row. */
@@ -142,7 +145,7 @@ function WrongRows({
 
 /** What the import comes to, with the rows that it takes. They are folded while the grid or an overview shows them. */
 function Result<Value>(props: Props<Value> & { readonly doubtfulCount: number }) {
-  const { of: list, columns, pageSize, overview, title, sumUp, rareSteps, doubtfulCount, children } = props;
+  const { of: list, columns, pageSize, overview, title, needsNoChoice, rareSteps, doubtfulCount, children } = props;
   const { t } = useVisit();
   const rows = orderRows(props);
   return (
@@ -156,8 +159,8 @@ function Result<Value>(props: Props<Value> & { readonly doubtfulCount: number })
       <Rows
         of={list}
         group={chooseGroup(props)}
-        isFolded={(showsFile(props) || Boolean(overview)) && !rows.some(needsLook)}
-        {...{ rows, columns, pageSize, sumUp, rareSteps }}
+        isFolded={(showsFile(props) || Boolean(overview)) && !rows.some((row) => needsLook(row) || props.tellsMore?.(row))}
+        {...{ rows, columns, pageSize, needsNoChoice, rareSteps }}
       />
     </>
   );

@@ -11,12 +11,6 @@ import { UpdateButton } from './fields';
 import type { LoadedList } from './load-list';
 import type { Said } from './said';
 
-/** Says which rows need nothing from the person, and describes them in one line. */
-export interface SumUp<PreviewRow> {
-  includes(row: PreviewRow): boolean;
-  describe(rows: readonly PreviewRow[]): string;
-}
-
 interface Props<PreviewRow> extends Pick<CardProps, 'action'> {
   readonly group: 'WAITING' | 'WRONG' | 'ACTIONS' | 'TAKEN' | 'READ' | 'OTHER';
   readonly rows: readonly PreviewRow[];
@@ -24,7 +18,8 @@ interface Props<PreviewRow> extends Pick<CardProps, 'action'> {
   readonly columns?: TableColumns<PreviewRow>;
   readonly said: Said;
   readonly isFolded?: boolean;
-  readonly sumUp?: SumUp<PreviewRow> | undefined;
+  /** Such rows are folded into one line. */
+  readonly needsNoChoice?: ((row: PreviewRow) => boolean) | undefined;
   readonly pageSize?: number | undefined;
 }
 
@@ -83,18 +78,19 @@ export function PagedRows<PreviewRow>(props: Props<PreviewRow>) {
 }
 
 /** Shows the rows that need the person, and folds the others into one line. */
-function SummedUpTable<PreviewRow>({ rows, columns = {}, title, sumUp }: Props<PreviewRow> & { title: string }) {
-  const [quietRows, otherRows] = partition(rows, (row) => sumUp?.includes(row) ?? false);
+function SummedUpTable<PreviewRow>({ rows, columns = {}, title, needsNoChoice }: Props<PreviewRow> & { title: string }) {
+  const { t, refused } = useVisit();
+  const [quietRows, otherRows] = partition(rows, (row) => needsNoChoice?.(row) ?? false);
   const toTable = (shown: readonly PreviewRow[]) => (
     <Table<PreviewRow> isBare name={title} rows={shown} pageSize={Infinity} columns={columns} empty={false} />
   );
-  if (!sumUp || quietRows.length <= mostQuietRowsShown) return toTable(rows);
+  if (quietRows.length <= mostQuietRowsShown) return toTable(rows);
   return (
     <>
       {toTable(otherRows)}
-      <details class="stage later">
+      <details class="stage later" open={Boolean(refused)}>
         <summary>
-          <span>{sumUp.describe(quietRows)}</span>
+          <span>{t('list.needNoChoice', { count: quietRows.length })}</span>
           <small />
           <Icon name="unfold" />
         </summary>

@@ -89,6 +89,7 @@ async function loadPreview(visit: MemberVisit) {
       of={{ ...list, rows: [...sortedRows, ...unreadRows] }}
       rowQuestions={sortedRows.flatMap((row) => listOpenQuestions(t, row))}
       columns={memberColumns(t)}
+      tellsMore={({ value }) => value.differences.length + value.likeOfficers.length > 0 || Boolean(value.answer)}
       title={t('people.import.foundCount', { count: comparedRows.length })}
       mutation="registerEnterprises"
       then={isLong ? linkToProgress(visit, sentMembers.length) : nextPage}

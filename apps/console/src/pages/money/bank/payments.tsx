@@ -9,7 +9,6 @@ import { parsedField, readText } from '../../../forms/form-text';
 import { toForm } from '../../../forms/requests';
 import { ListPreview } from '../../../parts/lists/list-preview';
 import { choicesAsInput, type LoadedList, type TakenRow, takenRows } from '../../../parts/lists/load-list';
-import type { SumUp } from '../../../parts/lists/rows';
 import type { Said } from '../../../parts/lists/said';
 import { less, plus } from '../../../parts/money/amounts';
 import { joinWithCommas } from '../../../texts/join';
@@ -120,13 +119,10 @@ function chooseButtonText(readyCount: number, hasRowsToChoose: boolean) {
   return hasRowsToChoose ? 'MatchedAndChosen' : 'Matched';
 }
 
-/** Folds the rows that are entered without a choice, and those that are recorded already, into one line. */
-function sumUpSettledRows(visit: MemberVisit, said: Said): SumUp<Row> {
-  const isRecorded = ({ value, remarks }: Row) => value.certainty === 'ENTERED' && remarks.length === 0;
-  return {
-    includes: (row) => isRecorded(row) || (isReady(visit, row) && !row.original && countLines(row, said) === 0),
-    describe: (rows) => describeGroups(visit, rows),
-  };
+/** Whether a row is entered as it is, or is recorded already. */
+function isSettled(visit: MemberVisit, row: Row, said: Said): boolean {
+  if (row.value.certainty === 'ENTERED') return row.remarks.length === 0;
+  return isReady(visit, row) && !row.original && countLines(row, said) === 0;
 }
 
 /** Counts the rows of each group, as in "6 matched, 1 fee". */
@@ -174,7 +170,7 @@ export function Payments(props: Props) {
       columns={paymentColumns(visit, book, list.said)}
       pageSize={pageSize}
       asksInRows
-      sumUp={sumUpSettledRows(visit, list.said)}
+      needsNoChoice={(row) => isSettled(visit, row, list.said)}
       rareSteps={(row) => canBeSplit(row) && <SplitButton row={row} />}
       title={t('money.bank.matchedCount', { sure: countByGroup.SURE ?? 0, count: newCount })}
       submit={newCount > 0 && t(`money.bank.submit${buttonKeyEnding}`, { count: readyRows.length })}
