@@ -1,4 +1,4 @@
-// Follows the running balance in a bank's list. The balance shows which way an amount without a sign went, which rows
+// Follows the running balance in a bank's list. The balance shows which rows
 // don't add up, and what the account held at the end. Amounts are in minor units.
 import { sumBy } from 'es-toolkit';
 
@@ -20,7 +20,7 @@ export interface Step {
 }
 
 /** The steps after one balance, up to the next. The first stretch has no balance before it. */
-interface Stretch<Line extends Step> {
+export interface Stretch<Line extends Step> {
   readonly steps: readonly Line[];
   /** The last of the steps, which shows the balance `to`. */
   readonly lastStep: Line;
@@ -29,7 +29,7 @@ interface Stretch<Line extends Step> {
 }
 
 /** Adds up how the steps change the balance. An amount without a sign counts as money in. */
-const sumChanges = (steps: readonly Step[]): number =>
+export const sumChanges = (steps: readonly Step[]): number =>
   sumBy(steps, ({ amount, sign = 1, charged }) => sign * amount - charged);
 
 /** Orders the steps with the oldest first. If the days do not show at which end that is, both orders are returned. */
@@ -42,7 +42,7 @@ export function listPossibleOrders<Line extends Step>(steps: readonly Line[]): (
 }
 
 /** Ends a stretch at each step with a balance. The steps after the last balance belong to none. */
-function splitAtBalances<Line extends Step>(steps: readonly Line[]): Stretch<Line>[] {
+export function splitAtBalances<Line extends Step>(steps: readonly Line[]): Stretch<Line>[] {
   const stretches: Stretch<Line>[] = [];
   let start = 0;
   for (const [index, step] of steps.entries()) {
@@ -77,41 +77,6 @@ export function findBreaks<Line extends Step>(steps: readonly Line[]): Line[] {
     return brokenStretches.map(({ lastStep }) => lastStep);
   });
   return breaksByOrder.reduce((fewest, breaks) => (breaks.length < fewest.length ? breaks : fewest));
-}
-
-/** Finds the missing signs that the balances decide. Undefined if the balances do not fit the amounts. */
-export function findSigns(steps: readonly Step[]): Map<Step, Sign> | undefined {
-  const signsByOrder = listPossibleOrders(steps).map((ordered) => splitAtBalances(ordered).map(deduceSigns));
-  const fitting = signsByOrder.find((signsByStretch) => signsByStretch.every((found) => found !== undefined));
-  return fitting && new Map(fitting.flat());
-}
-
-/** The most amounts between two balances whose signs are tried out. More could add up to any change. */
-const mostAmountsTried = 10;
-
-/**
- * Tries all combinations of the missing signs, and returns those on which all fitting combinations agree. If the
- * balance rises by 20 over the amounts 50 and 30, then 50 came in and 30 went out. Undefined if no combination fits.
- */
-function deduceSigns({ steps, from, to }: Stretch<Step>): (readonly [Step, Sign])[] | undefined {
-  if (from === undefined) return [];
-  const unsignedSteps = steps.filter(({ sign }) => !sign);
-  // `sumChanges` counts an unsigned amount as money in. Each one that went out lowers that by twice its amount.
-  const paidOut = (sumChanges(steps) - (to - from)) / 2;
-  if (Number.isNaN(paidOut) || unsignedSteps.length > mostAmountsTried) return [];
-  // Each bit of a combination says whether the amount with that index went out.
-  const isOut = (combination: number, index: number): boolean => (combination & (2 ** index)) > 0;
-  const sumPaidOut = (combination: number) =>
-    sumBy(unsignedSteps, ({ amount }, index) => (isOut(combination, index) ? amount : 0));
-  const combinations = Array.from({ length: 2 ** unsignedSteps.length }, (_, combination) => combination);
-  const fitting = combinations.filter((combination) => sumPaidOut(combination) === paidOut);
-  if (fitting.length === 0) return undefined;
-  const agreed: [Step, Sign][] = [];
-  for (const [index, step] of unsignedSteps.entries()) {
-    if (fitting.every((combination) => isOut(combination, index))) agreed.push([step, -1]);
-    if (fitting.every((combination) => !isOut(combination, index))) agreed.push([step, 1]);
-  }
-  return agreed;
 }
 
 /** Finds the balance after the last step. Returns undefined unless each balance follows from the previous one. */

@@ -1,7 +1,8 @@
 // Finds out whether each payment came in or went out. A list shows that by its columns, by a minus, by a mark such as
 // "DR" and "CR", or only by its running balance. A "signed" list is one that writes a minus before money out.
 // A payment's `sign` is 1 for money in and -1 for money out. Its `doubts` are shown to the person to check.
-import { findBreaks, findSigns, signs } from './balance';
+import { findBreaks, signs } from './balance';
+import { findSigns, type FoundSigns } from './balance-signs';
 import { isPayment, type Entry, type Payment } from './entry';
 import { markReader as askAboutUnknownWords } from './marks';
 import type { BankTable } from './meanings';
@@ -75,19 +76,35 @@ function setSignsByColumn(payments: readonly Payment[]): void {
  * Sets the signs that are still missing, as far as anything shows them. The running balances decide first. In a signed
  * list, the remaining amounts came in, unless the balances show that an amount without a minus went out.
  * @param entries the lines of one currency
+ * @returns whether the list still counts as signed
  */
-export function setOtherSigns(entries: readonly Entry[], isSigned: boolean): void {
+export function setOtherSigns(entries: readonly Entry[], seemsSigned: boolean): boolean {
   const payments = entries.filter(isPayment);
-  const doWrittenSignsFitBalances = isSigned && findBreaks(entries).length === 0;
-  const signsByBalance = doWrittenSignsFitBalances ? undefined : findSigns(entries);
-  const showsMoneyOut = [...(signsByBalance?.values() ?? [])].includes(-1);
-  const defaultSign = isSigned && !showsMoneyOut ? 1 : undefined;
-  for (const payment of payments.filter(({ sign }) => !sign)) {
-    payment.sign = signsByBalance?.get(payment) ?? defaultSign;
-    // The balance contradicts a list that writes a minus before other money out.
-    if (isSigned && payment.sign === -1) payment.doubts.push('DIRECTION');
+  const unsignedPayments = payments.filter(({ sign }) => !sign);
+  if (unsignedPayments.length === 0) return seemsSigned;
+  const found = seemsSigned && findBreaks(entries).length === 0 ? undefined : findSigns(entries);
+  const isSigned = seemsSigned && !(found && isMinusAnException(payments, found));
+  // In a signed list with gaps, the written signs count, and the rows that do not fit get a doubt later.
+  if (!found || (isSigned && found.inGaps.size > 0)) {
+    for (const payment of unsignedPayments) payment.sign = 1;
+    return true;
   }
-  if (signsByBalance) guessSignBeforeFirstBalance(payments);
+  const defaultSign = isSigned && !found.signs.values().some((sign) => sign === -1) ? 1 : undefined;
+  for (const payment of unsignedPayments) {
+    payment.sign = found.signs.get(payment) ?? defaultSign;
+    const contradictsList = isSigned && payment.sign === -1;
+    if (contradictsList || (!isSigned && found.unsure.has(payment))) payment.doubts.push('DIRECTION');
+  }
+  if (found.inGaps.size === 0 || found.signs.size > 0)
+    guessSignBeforeFirstBalance(payments.filter((payment) => !found.inGaps.has(payment)));
+  return isSigned;
+}
+
+/** Whether the balances show more money out without a minus than with one, as when a person typed the minus at a gap. */
+function isMinusAnException(payments: readonly Payment[], found: FoundSigns): boolean {
+  const withoutMinus = payments.filter((payment) => found.signs.get(payment) === -1 && !found.unsure.has(payment));
+  const withMinus = payments.filter((payment) => hasMinus(payment) && !found.inGaps.has(payment));
+  return withoutMinus.length > withMinus.length;
 }
 
 /**

@@ -7,7 +7,8 @@
 import { sumBy } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import type { Books } from '../list';
-import { findBreaks, findSigns } from './balance';
+import { findBreaks } from './balance';
+import { findSigns } from './balance-signs';
 import { isPayment, type Entry, type Payment } from './entry';
 import type { BankTable } from './meanings';
 
@@ -86,7 +87,7 @@ function showsFeesLeaving(entriesByCurrency: readonly (readonly Entry[])[]): boo
   const countMisfits = (chargedOf: (entry: Entry) => number) =>
     sumBy(entriesByCurrency, (entries) => {
       const steps = entries.map((entry) => ({ ...entry, charged: chargedOf(entry) }));
-      const fitsBalances = findSigns(steps) !== undefined;
+      const fitsBalances = findSigns(steps).inGaps.size === 0;
       return fitsBalances ? 0 : findBreaks(steps).length;
     });
   const wholeFee = ({ fee }: Entry) => fee;

@@ -29,8 +29,10 @@ export function bookingReader(table: BankTable, books: Books): (line: BankLine) 
   settleSignsAndFees(table, [...byCurrency.values()], books);
   if (!table.has('balance')) doubtTotals(entries.filter(isPayment));
   const closing = findClosing(byCurrency.get(books.currency) ?? [], books);
-  for (const entry of entries.filter(isPayment).filter(hasSign))
-    entry.line.amount = entry.currency === books.currency ? calculateSignedGross(entry) / 10 ** books.decimals : NaN;
+  for (const entry of entries.filter(isPayment)) {
+    const isKnown = hasSign(entry) && entry.currency === books.currency;
+    entry.line.amount = isKnown ? calculateSignedGross(entry) / 10 ** books.decimals : NaN;
+  }
   const byLine = indexBy(entries, 'line');
   const holderColumns = findHolderColumns(table);
   const usedColumns = table.columnsFor(...bankMeanings);
@@ -120,19 +122,19 @@ function settleSignsAndFees(table: BankTable, entriesByCurrency: readonly (reado
   if (isSigned || showsNoDirection) askAboutPlainAmounts(entries, table, books.isPreview);
   setFees(table, entriesByCurrency, books);
   const unsignedPayments = payments.filter(({ sign }) => !sign);
-  for (const entriesOfCurrency of entriesByCurrency) {
-    setOtherSigns(entriesOfCurrency, isSigned);
-    if (entriesOfCurrency.every(hasSign)) checkBalances(entriesOfCurrency, table);
-  }
-  if (!isSigned && unsignedPayments.some(({ sign }) => sign === -1)) table.report.note('SIGNS_BY_BALANCE');
+  const staySigned = entriesByCurrency.map((ofCurrency) => setOtherSigns(ofCurrency, isSigned)).every(Boolean);
+  for (const ofCurrency of entriesByCurrency) checkBalances(ofCurrency, table);
+  if (!staySigned && unsignedPayments.some(({ sign }) => sign === -1)) table.report.note('SIGNS_BY_BALANCE');
 }
 
 /** A row that does not fit gets a doubt, so that it is entered only if the person chooses it. */
 function checkBalances(entries: readonly Entry[], { report }: BankTable): void {
-  const breaks = findBreaks(entries);
-  for (const entry of breaks) entry.doubts.push('BALANCE');
+  // An amount without a direction proves nothing, like one that can't be read.
+  const steps = entries.map((entry) => (entry.sign ? entry : { ...entry, amount: NaN }));
+  const breaks = findBreaks(steps);
+  for (const { doubts } of breaks) doubts.push('BALANCE');
   // The oldest balance follows from no other, and one beside an unreadable amount proves nothing.
-  const checkedCount = entries.filter(({ balance, amount }) => balance !== undefined && amount >= 0).length - 1;
+  const checkedCount = steps.filter(({ balance, amount }) => balance !== undefined && amount >= 0).length - 1;
   // The report counts one failed check for each break, and the others as passed.
   for (let index = 0; index < checkedCount; index++) report.count('BALANCE', index >= breaks.length);
 }
