@@ -5,6 +5,7 @@ import { omit, uniqBy } from 'es-toolkit';
 import type { ListKind, ListRow } from '@jointly/tables';
 import { readOwnFormat } from './formats/any-format';
 import { pickClosingBalance, type BankRow, type BankSummary, type Booking, type Books } from './list';
+import { directions, lacksDirections } from './table/choices';
 import { decideColumns } from './table/columns';
 import { bankMeanings, type Meaning } from './table/meanings';
 import { pickColumns } from './table/pick-columns';
@@ -27,6 +28,7 @@ export const bank: ListKind<Meaning, Booking, Books, BankSummary> = {
   constants: ['day'],
   // In these columns, a cell that is merged over several rows counts only once.
   countsOnce: ['amount', 'in', 'out', 'net', 'fee', 'refund', 'balance'],
+  groups: { options: directions, isUnclear: lacksDirections },
   readsAllSheets: true,
   ownFormat: readOwnFormat,
   reshape: joinSplitTexts,

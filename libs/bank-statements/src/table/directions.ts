@@ -1,9 +1,11 @@
 // Finds out whether each payment came in or went out. A list shows that by its columns, by a minus, by a mark such as
 // "DR" and "CR", or only by its running balance. A "signed" list is one that writes a minus before money out.
 // A payment's `sign` is 1 for money in and -1 for money out. Its `doubts` are shown to the person to check.
+import type { Direction } from '../list';
 import { findBreaks, signs } from './balance';
 import { findSigns, type FoundSigns } from './balance-signs';
 import { isPayment, type Entry, type Payment } from './entry';
+import { answerToMark, askAboutEachMark, givenForMark } from './mark-questions';
 import { markReader as askAboutUnknownWords } from './marks';
 import type { BankTable } from './meanings';
 import { directionInSide as readUsualWord } from './sides';
@@ -17,30 +19,34 @@ export const hasMinus = ({ written }: Payment): boolean => written.minor < 0;
  * Sets the signs that the lines themselves show.
  * @returns whether the list is signed. A list with separate columns for money in and out counts as signed.
  */
-export function setWrittenSigns(payments: readonly Payment[], table: BankTable): boolean {
+export function setWrittenSigns(payments: readonly Payment[], table: BankTable, isPreview = false): boolean {
   if (table.columns.in ?? table.columns.out) {
     setSignsByColumn(payments);
     return true;
   }
-  const marks = readMarks(payments, table);
+  const marks = readMarks(payments, table, isPreview);
   // The majority decides. "-50" speaks for a signed list, unless it is marked as money in. "50 DR" speaks against it.
   const votesFor = payments.filter((payment, index) => hasMinus(payment) && marks[index] !== 'IN');
   const votesAgainst = payments.filter((payment, index) => !hasMinus(payment) && marks[index] === 'OUT');
   const isSigned = votesFor.length > votesAgainst.length;
-  for (const [index, payment] of payments.entries()) {
-    const mark = marks[index];
-    if (!mark) {
-      payment.sign = hasMinus(payment) ? -1 : undefined;
-    } else if (isSigned) {
-      payment.sign = hasMinus(payment) ? -1 : 1;
-      if (payment.sign !== signs[mark]) payment.doubts.push('DIRECTION');
-    } else {
-      payment.sign = signs[mark];
-      // In a list without signs, a minus beside "DR" may take the payment back.
-      if (hasMinus(payment)) payment.doubts.push('DIRECTION');
-    }
-  }
+  for (const [index, payment] of payments.entries()) setSignByMark(payment, marks[index], isSigned);
   return isSigned;
+}
+
+/** In a signed list, the sign outweighs a usual word. It does not outweigh what the person said about a word. */
+function setSignByMark(payment: Payment, mark: Direction | undefined, isSigned: boolean): void {
+  const writtenSign = hasMinus(payment) ? -1 : 1;
+  if (!mark) {
+    payment.sign = hasMinus(payment) ? -1 : undefined;
+    return;
+  }
+  const usualMark = readUsualWord(payment.line.text('side'));
+  const isAnswered = mark !== usualMark && answerToMark(payment.line) === mark;
+  payment.sign = isSigned && !isAnswered ? writtenSign : signs[mark];
+  // In a list without signs, a minus beside "DR" may take the payment back.
+  const isContradicted = isSigned ? writtenSign !== signs[mark] : hasMinus(payment);
+  const isOverruled = isAnswered && usualMark !== undefined;
+  if (isContradicted && !isOverruled) payment.doubts.push('DIRECTION');
 }
 
 /**
@@ -48,13 +54,23 @@ export function setWrittenSigns(payments: readonly Payment[], table: BankTable):
  * that column are ignored if a minus or a balance can show the directions. But if none of its words is known, a person
  * is asked anyway, so that one stray minus does not overrule the whole column.
  */
-function readMarks(payments: readonly Payment[], table: BankTable) {
+function readMarks(payments: readonly Payment[], table: BankTable, isPreview: boolean) {
   const texts = payments.map(({ line }) => line.text('side'));
   const hasOtherClues = payments.some(hasMinus) || table.has('balance');
   const hasOnlyUnknownWords = texts.some(({ length }) => length >= shortestWord) && !texts.some(readUsualWord);
   const needsAnswers = !hasOtherClues || (hasOnlyUnknownWords && table.report.mayAsk('MONEY_IN'));
-  const readSide = needsAnswers ? askAboutUnknownWords(payments, table) : readUsualWord;
+  const readSide = chooseSideReader(payments, table, needsAnswers, isPreview);
   return payments.map(({ line, written }) => readSide(line.text('side')) ?? written.mark);
+}
+
+/** A row whose direction the person chose needs no question. A page sends its answers on to the API. */
+function chooseSideReader(payments: readonly Payment[], table: BankTable, needsAnswers: boolean, isPreview: boolean) {
+  const undecided = payments.filter(({ line }) => !line.choice);
+  if (isPreview || undecided.some(({ line }) => givenForMark(line)))
+    return askAboutEachMark(undecided, table, needsAnswers);
+  return needsAnswers && undecided.some(({ line }) => line.text('side'))
+    ? askAboutUnknownWords(undecided, table)
+    : readUsualWord;
 }
 
 /** Sets the signs in a table with one column for money in and one for money out. */

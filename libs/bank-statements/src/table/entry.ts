@@ -9,7 +9,7 @@ export interface Entry extends Step {
   /** The payment as the line states it, or the `remark` that says why the line is no payment. */
   readonly written: Written | NoPayment;
   /** The codes of what the person should check. */
-  readonly doubts: ('DIRECTION' | 'FEE' | 'FEE_TWICE' | 'BALANCE' | 'MAY_BE_TOTAL')[];
+  doubts: ('DIRECTION' | 'FEE' | 'FEE_TWICE' | 'BALANCE' | 'MAY_BE_TOTAL')[];
   text: string;
   /** The provider's fee, which is below zero if it was given back. */
   fee: number;

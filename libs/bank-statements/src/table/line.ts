@@ -3,11 +3,12 @@ import { orThrow } from '@jointly/kernel';
 import { memoize, sumBy } from 'es-toolkit';
 import { namesMeasure, type Cell, type Figure } from '@jointly/tables';
 import type { Books, Direction } from '../list';
-import { isBalance, isCompleted, isIgnorable, isNotCompleted, isTotal } from './beside-bookings';
+import { isBalance, isIgnorable, isTotal } from './beside-bookings';
 import { findCurrency } from './currency';
 import type { BankLine, Meaning } from './meanings';
 import { isBlank } from './sample';
 import { directionInCell } from './sides';
+import { readStatus } from './statuses';
 
 /** What was found out from the whole table, and is needed to read each line. */
 export interface TableFormat {
@@ -28,13 +29,20 @@ interface Amount {
   readonly currency: string | undefined;
 }
 
-/** A payment as its line has it. */
-export interface Written extends Amount {
-  readonly day: string;
+interface Amounts extends Amount {
   readonly column: 'amount' | 'net' | 'in' | 'out';
   readonly fee: number;
   /** The amount after fees, if the line has both. */
   readonly net: number | undefined;
+}
+
+/** A payment as its line has it. */
+export interface Written extends Amounts {
+  readonly day: string;
+  /** False if the day was typed for all rows. */
+  readonly hasOwnDay: boolean;
+  /** Whether its words name a balance or a total, so that it is a payment only by the person's choice. */
+  readonly soundsLikeNoPayment: boolean;
 }
 
 /** Why a line is no payment. */
@@ -56,30 +64,30 @@ export const joinTextCells = (line: BankLine): string =>
 
 /** Reads the payment in a line, or says why the line has none. */
 export function readLine(line: BankLine, format: TableFormat): Written | NoPayment {
-  const day = format.readDay(line.cell('day'));
   const text = joinTextCells(line);
   // A day that was typed for all rows does not show that a line is a booking.
-  const ownDay = line.table.columns.day && day;
-  if (movesNoMoney(line, ownDay, text)) return { remark: 'NO_PAYMENT' };
+  const ownDay = line.table.columns.day && format.readDay(line.cell('day'));
+  const soundsLikeNoPayment = movesNoMoney(line, ownDay, text);
+  if (soundsLikeNoPayment && !line.choice) return { remark: 'NO_PAYMENT' };
 
   const amounts = readAmounts(line, format);
+  const hasNoAmount = 'remark' in amounts || (amounts.minor === 0 && amounts.fee === 0);
+  if (soundsLikeNoPayment && hasNoAmount) return { remark: 'NO_PAYMENT' };
   if ('remark' in amounts) return amounts;
-  if (amounts.minor === 0 && amounts.fee === 0) return explainMissingAmount(line, ownDay, text, amounts);
+  if (hasNoAmount) return explainMissingAmount(line, ownDay, text, amounts);
   if (isBlank(line.cell(amounts.column))) return { remark: 'NO_AMOUNT', at: amounts.column };
 
-  const status = line.text('status');
-  if (isNotCompleted(status)) return { remark: 'NOT_COMPLETED', at: 'status' };
+  line.fillEmpty('day');
+  const day = ownDay ?? format.readDay(line.cell('day'));
+  const status = readStatus(line, day, format.books);
+  if (status === 'NOT_BOOKED') return { remark: 'NOT_COMPLETED', at: 'status' };
   if (!day) return { remark: 'NO_DAY', at: 'day' };
-  const isKnownAsBooked = status === '' || isCompleted(status);
-  if (!isKnownAsBooked) {
-    const answer = askAboutStatus(line, status);
-    if (!answer) return { remark: 'UNKNOWN_STATUS', at: 'status' };
-    if (answer !== 'BOOKED') return { remark: 'NOT_COMPLETED', at: 'status' };
-  }
+  if (!status) return { remark: 'UNKNOWN_STATUS', at: 'status' };
 
-  const currency = readCurrency(line.text('currency').toUpperCase(), format.books);
-  if (currency === 'UNKNOWN') return { remark: 'NO_CURRENCY', at: 'currency' };
-  return { ...amounts, day, currency: currency ?? amounts.currency ?? format.currencyOf(line) };
+  const ownCurrency = readCurrency(line.text('currency').toUpperCase(), format.books);
+  if (ownCurrency === 'UNKNOWN') return { remark: 'NO_CURRENCY', at: 'currency' };
+  const currency = ownCurrency ?? amounts.currency ?? format.currencyOf(line);
+  return { ...amounts, day, hasOwnDay: Boolean(ownDay), currency, soundsLikeNoPayment };
 }
 
 /** Whether the words of a line say that it is a total, a memo or a balance. */
@@ -96,7 +104,7 @@ function explainMissingAmount(
   line: BankLine,
   day: string | undefined,
   text: string,
-  { column, net }: Omit<Written, 'day'>,
+  { column, net }: Amounts,
 ): NoPayment {
   const hasWrittenZero = !isBlank(line.cell(column)) || !isBlank(line.cell('out'));
   // The amount may be in a column that is not read.
@@ -109,26 +117,11 @@ function explainMissingAmount(
   return continuesLineAbove ? { remark: 'MORE_TEXT' } : { remark: 'NO_AMOUNT', at: column };
 }
 
-const mostStatuses = 6;
-
-/**
- * Asks the person whether payments with an unknown status were booked, and returns the answer if there is one. Nothing
- * is asked about a long text, or after six different texts, since such a column holds no statuses.
- */
-function askAboutStatus({ table: { report }, place }: BankLine, text: string) {
-  const code = `STATUS:${text}`;
-  const otherQuestions = report.questions.filter(
-    (question) => question.code.startsWith('STATUS:') && question.code !== code,
-  );
-  if (otherQuestions.length >= mostStatuses || text.length > 60) return undefined;
-  return report.ask(code, ['BOOKED', 'NOT_BOOKED'], { row: place, text });
-}
-
 /**
  * Reads the amount of a line, its fees, and its net amount after fees. It returns a remark if a cell is unreadable, if
  * two columns have an amount, or if a fee is in another currency.
  */
-function readAmounts(line: BankLine, format: TableFormat): Omit<Written, 'day'> | NoPayment {
+function readAmounts(line: BankLine, format: TableFormat): Amounts | NoPayment {
   const { columns } = line.table;
   const read = memoize((at: Meaning | number) => readAmount(line.cell(at), format));
   const grossColumns = (['amount', 'in', 'out'] as const).filter((meaning) => columns[meaning]);

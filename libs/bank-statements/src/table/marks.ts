@@ -1,5 +1,6 @@
 // Some bank statements give the direction of a payment in a column of its own (`side`), with words such as "CR" and
-// "DR". Such a word is called a mark. This file asks the person who imports the statement what unknown marks mean.
+// "DR". Such a word is called a mark. This file asks a program what unknown marks mean. For the pages, see
+// mark-questions.ts.
 // The `report` holds the questions and their answers. `given` returns the answer for this statement or an earlier one,
 // and `require` throws while there is none. `isUnattended` means that a program imports, which is asked less.
 import { compact, sortBy, uniq, without } from 'es-toolkit';
@@ -15,23 +16,43 @@ const mostMarksForProgram = 6;
 /** A column with more different texts holds descriptions, not marks. */
 const mostMarks = 150;
 
-const toMark = (cellText: string): string => cellText.slice(0, 30).trim();
+const opposites = { IN: 'OUT', OUT: 'IN' } as const;
 
-const isUnknown = (mark: string): boolean => !directionInSide(mark);
+export const toMark = (cellText: string): string => cellText.slice(0, 30).trim();
+
+export const isUnknown = (mark: string): boolean => !directionInSide(mark);
+
+/** Lists the marks of the payments, the most frequent first, and says which of them need an answer. */
+export function surveyMarks(payments: readonly Payment[], table: BankTable) {
+  const texts = payments.map(({ line }) => toMark(line.text('side')));
+  const marks = sortByFrequency(texts.filter(Boolean)).slice(0, mostMarks);
+  const areMainMarksUnknown = listMainMarks(texts, marks, table).some(isUnknown);
+  // A rare "REV" among "CR" and "DR" gets a question of its own. That is needless if each amount has its mark beside
+  // it, as in "250 CR", or if the column has no known mark at all.
+  const mayIgnoreRareMarks = marks.every(isUnknown) || payments.every(({ written }) => written.mark);
+  const unclearMarks = areMainMarksUnknown || !mayIgnoreRareMarks ? marks.filter(isUnknown) : [];
+  return { marks, areMainMarksUnknown, unclearMarks };
+}
 
 /** Asks what the unknown marks mean, and returns the function that reads a cell of the column. */
 export function markReader(payments: readonly Payment[], table: BankTable): (text: string) => Direction | undefined {
-  const texts = payments.map(({ line }) => toMark(line.text('side')));
-  const marks = sortByFrequency(texts.filter(Boolean)).slice(0, mostMarks);
-  if (listMainMarks(texts, marks, table).some(isUnknown)) {
+  const { marks, areMainMarksUnknown, unclearMarks } = surveyMarks(payments, table);
+  if (areMainMarksUnknown) {
     const directions = askAboutMarks(marks, table.report);
     return (text) => directions.get(toMark(text));
   }
-  // A rare "REV" among "CR" and "DR" gets a question of its own. That is needless if each amount has its mark beside
-  // it, as in "250 CR", or if the column has no known mark at all.
-  const needsNoAnswers = marks.every(isUnknown) || payments.every(({ written }) => written.mark);
-  const directions = askAboutEach(needsNoAnswers ? [] : marks.filter(isUnknown), 'OUT', table.report);
+  const directions = askAboutEach(unclearMarks, 'OUT', table.report);
   return (text) => directionInSide(text) ?? directions.get(toMark(text));
+}
+
+/** What the answers to this file's questions say about a mark. A layout may still have them in its memory. */
+export function recallMark(mark: string, report: Report): Direction | 'EITHER' | undefined {
+  for (const direction of ['IN', 'OUT'] as const) {
+    const answer = report.given(`MONEY_${direction}_TOO:${mark}`);
+    if (report.given(`MONEY_${direction}`) === mark || answer === mark) return direction;
+    if (answer) return answer === 'OPPOSITE' ? opposites[direction] : 'EITHER';
+  }
+  return undefined;
 }
 
 /**
@@ -85,7 +106,7 @@ function askAboutEach(marks: readonly string[], direction: Direction, report: Re
       : report.ask(code, [text, 'OPPOSITE', 'EITHER'], { text }, proposed);
     lacksAnswer ||= !answer && !report.isUnattended;
     if (answer === text) directions.set(text, direction);
-    if (answer === 'OPPOSITE') directions.set(text, direction === 'IN' ? 'OUT' : 'IN');
+    if (answer === 'OPPOSITE') directions.set(text, opposites[direction]);
   }
   if (lacksAnswer) throw new Unanswered({ code: 'MONEY_OUT_TOO', values: {} });
   return directions;

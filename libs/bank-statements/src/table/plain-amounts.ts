@@ -27,7 +27,7 @@ function looksLikeCard(payments: readonly Payment[], { title, heading }: BankTab
  */
 export function askAboutPlainAmounts(entries: readonly Entry[], table: BankTable, isPreview = false): void {
   const payments = entries.filter(isPayment);
-  const plainPayments = payments.filter(({ sign }) => !sign);
+  const plainPayments = payments.filter(({ sign, line }) => !sign && !line.choice);
   const [example] = plainPayments;
   const isCard = looksLikeCard(payments, table);
   const canBalanceTell = !isCard && entries.some(({ balance }) => balance !== undefined);
@@ -42,18 +42,22 @@ export function askAboutPlainAmounts(entries: readonly Entry[], table: BankTable
   if (contradictsEarlierAnswer) table.report.forget('PLAIN_AMOUNTS');
   const isGuess = isPreview && !payments.some(({ sign }) => sign === -1);
   const proposedAnswer = contradictsEarlierAnswer || isCard || isGuess ? undefined : 'IN';
+  // An amount with a minus goes the other way than the plain ones, so it depends on the answer too.
+  for (const payment of payments.filter(dependsOnAnswer)) payment.line.asked.add('PLAIN_AMOUNTS');
   const answer = table.report.require('PLAIN_AMOUNTS', ['IN', 'OUT'], values, proposedAnswer);
 
   const arePlainAmountsIn = answer === 'IN';
-  const isAllIn = arePlainAmountsIn && plainPayments.length === payments.length;
+  const isAllIn = arePlainAmountsIn && payments.every(({ sign }) => !sign);
   const isConfirmed = isPreview && table.report.answerTo('PLAIN_AMOUNTS') !== undefined;
-  if (isAllIn && !isConfirmed) table.report.note('ALL_RECEIVED');
+  if (isAllIn && !isConfirmed && !payments.some(({ line }) => line.choice === 'OUT')) table.report.note('ALL_RECEIVED');
   if (arePlainAmountsIn && isCard) table.report.note('CARD_SIGNS');
   for (const payment of payments) {
     setSignByAnswer(payment, arePlainAmountsIn);
     if (isAllIn && soundsLikeMoneyOut(payment)) payment.doubts.push('DIRECTION');
   }
 }
+
+const dependsOnAnswer = (payment: Payment): boolean => !payment.line.choice && (!payment.sign || hasMinus(payment));
 
 const soundsLikeMoneyOut = ({ line }: Payment): boolean => outWords.test(wordsOf(line.cells.join(' ')));
 

@@ -25,8 +25,10 @@ export class Sample {
     const hasDay = ({ cells }: BankLine) =>
       cells.some((cell, column) => isDay(dayColumns.includes(column) ? withDayForNumber(cell) : cell));
     const firstLines = [...table.lines, ...table.leftOut].slice(0, 1_000);
-    // Rows need no day of their own if the person typed one for all of them, or can still be asked for it.
-    const isUndated = table.constants['day'] ?? (!table.report.isUnattended && !firstLines.some(hasDay));
+    // Rows need no day of their own if the person typed one in place of a column, or can still be asked for it.
+    const hasTypedDay = table.constants['day'] !== undefined;
+    const mayGetDay = hasTypedDay || !table.report.isUnattended;
+    const isUndated = (hasTypedDay && dayColumns.length === 0) || (mayGetDay && !firstLines.some(hasDay));
     const bookings = firstLines.filter((line) => (isUndated ? !line.isTotal : hasDay(line)));
     const widths = bookings.map(({ cells }) => cells.length).sort((left, right) => left - right);
     const medianWidth = widths[Math.floor((widths.length - 1) / 2)] ?? 0;

@@ -7,6 +7,7 @@ import { dayReader, figureReader, wordsOf } from '@jointly/tables';
 import type { Booking, Books, ClosingBalance } from '../list';
 import { readOtherReferences } from '../other-references';
 import { findBreaks, findLastBalance } from './balance';
+import { findContradictedChoices, hasOwnChoice, setChosenSigns } from './choices';
 import { findAccountCurrencies, findCurrency, isMoney } from './currency';
 import { setOtherSigns, setWrittenSigns } from './directions';
 import { isPayment, type Entry } from './entry';
@@ -24,7 +25,7 @@ export function bookingReader(table: BankTable, books: Books): (line: BankLine) 
   const lines = sortBy([...table.lines, ...table.leftOut], ['row']);
   const format = findFormat(table, lines, books);
   const linesWithoutPayment = askWhichAreNoPayments(table);
-  const entries = lines.map((line) => toEntry(line, format, linesWithoutPayment.has(line)));
+  const entries = lines.map((line) => toEntry(line, format, linesWithoutPayment.has(line) && !hasOwnChoice(line)));
   const byCurrency = groupBy(joinTexts(entries), ({ currency }) => currency);
   settleSignsAndFees(table, [...byCurrency.values()], books);
   if (!table.has('balance')) doubtTotals(entries.filter(isPayment));
@@ -88,8 +89,16 @@ function toEntry(line: BankLine, format: TableFormat, isNoPayment: boolean): Ent
     // NaN stands for an unknown amount.
     return { ...entry, day: undefined, sign: 1, amount: movesNothing ? 0 : NaN };
   }
-  const { day, minor } = written;
-  return { ...entry, day, currency: written.currency ?? currency, sign: undefined, amount: Math.abs(minor) };
+  const { hasOwnDay, minor, soundsLikeNoPayment } = written;
+  return {
+    ...entry,
+    // A typed day says nothing about the order of the rows.
+    day: hasOwnDay ? written.day : undefined,
+    currency: written.currency ?? currency,
+    sign: undefined,
+    amount: Math.abs(minor),
+    doubts: soundsLikeNoPayment && !hasOwnChoice(line) ? ['MAY_BE_TOTAL'] : [],
+  };
 }
 
 /**
@@ -117,9 +126,10 @@ function settleSignsAndFees(table: BankTable, entriesByCurrency: readonly (reado
   const payments = entries.filter(isPayment);
   // A list is signed if it shows money out by a minus or in a column of its own. `setOtherSigns` later takes the
   // missing signs from the running balance.
-  const isSigned = setWrittenSigns(payments, table);
+  const isSigned = setWrittenSigns(payments, table, books.isPreview);
   const showsNoDirection = !payments.some(hasSign) && entries.every(({ balance }) => balance === undefined);
   if (isSigned || showsNoDirection) askAboutPlainAmounts(entries, table, books.isPreview);
+  setChosenSigns(payments);
   setFees(table, entriesByCurrency, books);
   const unsignedPayments = payments.filter(({ sign }) => !sign);
   const staySigned = entriesByCurrency.map((ofCurrency) => setOtherSigns(ofCurrency, isSigned)).every(Boolean);
@@ -132,7 +142,7 @@ function checkBalances(entries: readonly Entry[], { report }: BankTable): void {
   // An amount without a direction proves nothing, like one that can't be read.
   const steps = entries.map((entry) => (entry.sign ? entry : { ...entry, amount: NaN }));
   const breaks = findBreaks(steps);
-  for (const { doubts } of breaks) doubts.push('BALANCE');
+  for (const { doubts } of new Set([...breaks, ...findContradictedChoices(entries)])) doubts.push('BALANCE');
   // The oldest balance follows from no other, and one beside an unreadable amount proves nothing.
   const checkedCount = steps.filter(({ balance, amount }) => balance !== undefined && amount >= 0).length - 1;
   // The report counts one failed check for each break, and the others as passed.
@@ -142,7 +152,8 @@ function checkBalances(entries: readonly Entry[], { report }: BankTable): void {
 function findClosing(entries: readonly Entry[], { decimals }: Books): ClosingBalance | undefined {
   const balance = entries.every(hasSign) ? findLastBalance(entries) : undefined;
   const day = entries
-    .flatMap((entry) => entry.day ?? [])
+    .filter(isPayment)
+    .map(({ written }) => written.day)
     .sort()
     .at(-1);
   return balance === undefined || !day ? undefined : { day, amount: `${balance / 10 ** decimals}` };
@@ -167,7 +178,7 @@ function toBooking(entry: Entry, books: Books, closing: ClosingBalance | undefin
   const fee = toText(entry.fee);
   if (!entry.sign) throw line.refuse('NO_DIRECTION', written.column);
   if (![amount, fee].every((figure) => isMoney(figure, currency))) throw line.refuse('NO_AMOUNT', written.column);
-  for (const code of entry.doubts) line.doubt(code, code === 'BALANCE' ? 'balance' : written.column);
+  for (const code of new Set(entry.doubts)) line.doubt(code, code === 'BALANCE' ? 'balance' : written.column);
   const refundColumn = line.table.columns.refund?.find((column) => /[1-9]/.test(line.text(column)));
   if (refundColumn !== undefined) line.doubt('REFUND', refundColumn);
   return {

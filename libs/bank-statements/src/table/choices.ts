@@ -1,0 +1,45 @@
+// The person can choose the direction of a row, or of a group of rows. That choice outweighs what the list says.
+import { without } from 'es-toolkit';
+import { writtenFigure } from '@jointly/tables';
+import type { Direction } from '../list';
+import { signs } from './balance';
+import { findSigns } from './balance-signs';
+import type { Entry, Payment } from './entry';
+import type { BankLine, BankTable } from './meanings';
+import { directionInCell } from './sides';
+
+export const directions = ['IN', 'OUT'] as const;
+
+export const toDirection = (answer: string | undefined): Direction | undefined =>
+  directions.find((direction) => direction === answer);
+
+/** Whether the direction was chosen for this very row, and not for its group. */
+export const hasOwnChoice = ({ table, place }: BankLine): boolean =>
+  toDirection(table.report.answerTo(`ROW_IS:${place}`)) !== undefined;
+
+/** Whether nothing shows which way the amounts went, and the person is not asked about a column that may show it. */
+export function lacksDirections(table: BankTable): boolean {
+  const hasTellingColumn = table.columnsFor('in', 'out', 'side', 'balance').length > 0;
+  const mayGetOne = table.report.questions.some(({ options }) => options.includes('side'));
+  const figures = table.cells('amount', 'net').flatMap((cell) => writtenFigure(`${cell}`) ?? []);
+  const hasSigns = figures.some(({ isNegative, words }) => isNegative || directionInCell(words.replace(/^.*\s/, '')));
+  return figures.length > 0 && !hasTellingColumn && !mayGetOne && !hasSigns;
+}
+
+export function setChosenSigns(payments: readonly Payment[]): void {
+  for (const payment of payments) {
+    const direction = toDirection(payment.line.choice);
+    if (!direction) continue;
+    payment.sign = signs[direction];
+    payment.doubts = without(payment.doubts, 'DIRECTION');
+  }
+}
+
+/** Finds the rows for which the person chose the opposite of what the running balance shows. */
+export function findContradictedChoices(entries: readonly Entry[]): Entry[] {
+  if (!entries.some(({ line }) => line.choice)) return [];
+  const steps = entries.map((entry) => (entry.line.choice && entry.amount ? { ...entry, sign: undefined } : entry));
+  const found = findSigns(steps);
+  const signsByBalance = steps.map((step) => (found.unsure.has(step) ? undefined : found.signs.get(step)));
+  return entries.filter(({ sign = 0 }, index) => signsByBalance[index] === -sign);
+}
