@@ -27,6 +27,19 @@ type Known = { readonly currency: string; readonly language: Language };
 const owedByParty = 1;
 const owedToParty = -1;
 
+/** What the person can say about a row or a group of rows. */
+export const chosenSides: Readonly<Record<string, 1 | -1>> = { THEY_OWE: owedByParty, WE_OWE: owedToParty };
+
+export const readChosenSide = ({ choice = '' }: Line): 1 | -1 | undefined => chosenSides[choice];
+
+/** Puts a debit on the side that the person chose. That is doubtful if payments may have brought it to the other side. */
+function onChosenSide(line: Line, debit: Decimal): Decimal {
+  const side = readChosenSide(line);
+  if (!side) return debit;
+  if (debit.times(side).lt(0) && /[1-9]/.test(line.text('paid'))) line.doubt('CHECK_DEBT', 'paid');
+  return debit.abs().times(side);
+}
+
 /** Returns 1 for "DR" or "debit" and -1 for "CR" or "credit". It also knows the German and Spanish words. */
 export function readSide(text: string): 1 | -1 | undefined {
   const word = wordsOf(text);
@@ -58,7 +71,7 @@ function createAmountReader(table: ListTable<Meaning>, { currency, language }: K
       throw line.refuse('NO_BOOK_AMOUNT', column, { currency });
     const sideText = line.text('side');
     const isSideUnreadable = !isBlank(sideText) && readSide(sideText) === undefined;
-    if (isSideUnreadable) throw line.refuse('NO_SIDE', 'side');
+    if (isSideUnreadable && !line.choice) throw line.refuse('NO_SIDE', 'side');
     // "DR" or "CR" decides whether an amount is a debit or a credit, whatever its sign. A paid amount lowers that debit
     // or credit, so it gets the opposite sign.
     const side = readSide(figure.words) ?? readSide(sideText);
@@ -126,7 +139,10 @@ export function createDebitReader(table: ListTable<Meaning>, known: Known) {
   /** Reads a row with a debit or a credit column. A balance or a billed amount beside them is checked against them. */
   function readDebitAndCredit(line: Line, isSupplier: boolean, charges: Decimal): Decimal {
     const isOwedByMember =
-      !isSupplier && mayBeEitherSide(table) && line.ask('WHO_OWES', ['MEMBER', 'WE'], 'payable') === 'MEMBER';
+      !isSupplier &&
+      !line.choice &&
+      mayBeEitherSide(table) &&
+      line.ask('WHO_OWES', ['MEMBER', 'WE'], 'payable') === 'MEMBER';
     const payable = readAmount(line, 'payable', isOwedByMember ? owedByParty : owedToParty);
     const debit = readAmount(line, 'receivable', owedByParty).plus(payable).plus(charges);
     if (columns.balance) {
@@ -147,7 +163,7 @@ export function createDebitReader(table: ListTable<Meaning>, known: Known) {
     throw line.refuse('TWO_AMOUNTS', 'amount');
   }
 
-  return (line: Line, isSupplier: boolean): Decimal => {
+  function readDebit(line: Line, isSupplier: boolean): Decimal {
     const has = (meaning: Meaning) => !isBlank(line.text(meaning));
     const sign = isSupplier ? owedToParty : owedByParty;
     const charges = Decimal.sum(0, ...(columns.charge ?? []).map((column) => readAmount(line, 'charge', sign, column)));
@@ -165,5 +181,7 @@ export function createDebitReader(table: ListTable<Meaning>, known: Known) {
     const balance = readAmount(line, 'balance', sign);
     if (columns.paid && has('amount')) verifyBalance(line, balance.eq(rest), rest.times(sign));
     return balance;
-  };
+  }
+
+  return (line: Line, isSupplier: boolean): Decimal => onChosenSide(line, readDebit(line, isSupplier));
 }

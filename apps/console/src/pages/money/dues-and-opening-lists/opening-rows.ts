@@ -19,7 +19,7 @@ import {
   type ListLine,
 } from '@jointly/tables';
 import { amountColumns, couldMean, decide, isBlank, meanings, type Meaning } from './opening-columns';
-import { createDebitReader, readSide } from './opening-debit';
+import { chosenSides, createDebitReader, readChosenSide, readSide } from './opening-debit';
 import { createNoteReader } from './opening-notes';
 
 type Line = ListLine<Meaning>;
@@ -69,6 +69,8 @@ export const opening: ListKind<Meaning, OpenRow, Known> = {
   ],
   // For these meanings, a heading that only hints at the meaning is enough.
   takesProposed: ['side', 'currency', 'due', 'document'],
+  // Without a choice, a member owes and a supplier is owed. So nothing is unclear.
+  groups: { options: Object.keys(chosenSides), isUnclear: () => false },
   decide,
   couldMean,
   sums,
@@ -84,12 +86,12 @@ export const opening: ListKind<Meaning, OpenRow, Known> = {
       const matches = findParties(name);
       const [party] = matches;
       // A row that looks like a total is kept if it names a party, such as a supplier called "Total Energy".
-      if (line.isTotal && !party) throw line.skip('TOTAL');
-      const isSupplier = party?.kind === 'SUPPLIER';
+      if (line.isTotal && !party && !line.choice) throw line.skip('TOTAL');
+      const isUsuallyOwed = line.choice ? readChosenSide(line) === -1 : party?.kind === 'SUPPLIER';
       // The debit is above zero if the party owes money, and below zero if it is owed.
-      const debit = readDebit(line, isSupplier);
+      const debit = readDebit(line, isUsuallyOwed);
       line.amount = debit.toNumber();
-      if (isMarkedAsPaid(line, debit, isSupplier) || debit.isZero()) throw skipSettled(line);
+      if (isMarkedAsPaid(line, debit, isUsuallyOwed) || debit.isZero()) throw skipSettled(line);
       // `joinName` adds the member number to the name. If it did and nothing matches, the number is blamed.
       if (!party && name !== line.text('name')) throw line.refuse('NUMBER_UNFIT', 'memberNumber');
       if (!party) throw line.refuse('UNKNOWN_NAME', 'name');
@@ -124,7 +126,7 @@ function sums(table: ListTable<Meaning>, { currency, parties }: Known): Sums<Mea
   const columns = table.columnsFor(...amountColumns);
   const read = numberReader(table, columns, decimals);
   const findParties = nameFinder(parties);
-  function amountOf(line: Line): number {
+  function estimateDebit(line: Line): number {
     const add = (meaning: Meaning) => sumBy(table.columnsFor(meaning), (index) => read(line.cell(index)));
     // A lone column such as "Payable" can have what members owe. The person says so by answering `WHO_OWES`.
     if (add('receivable') || add('payable'))
@@ -135,6 +137,10 @@ function sums(table: ListTable<Meaning>, { currency, parties }: Known): Sums<Mea
     );
     if (side) return Math.abs(open) * side;
     return findParties(line.text('name'))[0]?.kind === 'SUPPLIER' ? -open : open;
+  }
+  function amountOf(line: Line): number {
+    const side = readChosenSide(line);
+    return side ? Math.abs(estimateDebit(line)) * side : estimateDebit(line);
   }
   return { currency, decimals, columns, read, amountOf };
 }

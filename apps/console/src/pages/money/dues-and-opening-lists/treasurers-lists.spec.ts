@@ -77,3 +77,39 @@ describe('A treasurer’s list of debts', () => {
     expect(await read(list, answers)).toBe(result);
   });
 });
+
+describe('The side that a person chooses for a row of an opening list', () => {
+  it.each([
+    ['Name;Balance|Elm;120|Mill;50', '-120|50'],
+    ['Name;Balance|Elm;120 DR|Mill;-50', '-120|50'],
+    ['Name;Balance;Dr/Cr|Elm;120;ours|Mill;50;CR', '-120|50'],
+    ['Name;Debit;Credit|Elm;150;30|Mill;;50', '-120|50'],
+    ['Nom;Dette|Elm;120|Mill;50', '-120|50'],
+    ['Name;Amount;Paid|Elm;150;30|Mill;40;90', '-120|50 CHECK_DEBT'],
+  ])('outweighs what %s says', async (list, result) => {
+    expect(await read(list, { 'ROW_IS:2': 'WE_OWE', 'ROW_IS:3': 'THEY_OWE' })).toBe(result);
+  });
+});
+
+describe('The chosen columns of an opening list count, whatever their headings say', () => {
+  const headings = 'Name;Member number;Balance;Amount;Fine;Paid;Debit;Credit;Dr/Cr;Currency;Due date;Invoice';
+  const common = { name: 'Elm', memberNumber: '2', currency: 'EUR', due: '2026-03-14', document: 'B7' };
+  const layouts: Record<string, string>[] = [
+    { ...common, amount: '120', charge: '1', paid: '51', balance: '70', side: 'CR' },
+    { ...common, receivable: '30', payable: '100' },
+  ];
+
+  it.each([...opening.meanings.keys()])('with the headings moved by %i', async (shift) => {
+    const meanings = [...opening.meanings.slice(shift), ...opening.meanings.slice(0, shift)];
+    for (const cells of layouts) {
+      const columns = meanings.map((meaning, index) => ({
+        column: String.fromCodePoint(65 + index),
+        meaning: meaning in cells ? meaning : 'none',
+      }));
+      const content = `${headings}\n${meanings.map((meaning) => cells[meaning] ?? '').join(';')}`;
+      const { rows } = await readList(opening, { content, known, choices: { columns } });
+      const value = { party: parties[0], kind: 'PAYABLE', amount: '70.00', due: '2026-03-14', document: 'B7' };
+      expect(rows).toMatchObject([{ value, remarks: [] }]);
+    }
+  });
+});
