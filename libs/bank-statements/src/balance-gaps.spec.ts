@@ -34,6 +34,11 @@ describe('A statement without signs whose balance has a gap', () => {
     expect(await read(withGap(amount).toReversed())).toEqual(results.toReversed());
   });
 
+  it('fails one check', async () => {
+    const { checks } = await readStatement(['Date,Text,Amount,Balance', ...withGap('12')].join('\n'), books);
+    expect(checks).toEqual([{ code: 'BALANCE', passed: 4, failed: 1 }]);
+  });
+
   it('guesses only the first row if all others came in', async () => {
     const rows = ['14,Elm,60,260', '15,Oak,25,285', '16,Van,12,270', '17,Ash,35,305'].map((row) => `2026-03-${row}`);
     expect(await read(rows)).toEqual(['60 DIRECTION', '25', 'NO_DIRECTION', '35']);

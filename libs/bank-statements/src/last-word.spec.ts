@@ -12,7 +12,7 @@ const toAnswers = (said: Said) => Object.entries(said).map(([question, answer]) 
 async function read(lines: readonly string[], said: Said = {}, choices: ListChoices = {}, earlier?: Said) {
   const list = { content: lines.join('\n'), known: { ...books, isPreview: true } };
   const { layout = '' } = await readList(bank, list);
-  const remembered = earlier && [{ layout, columns: choices.columns ?? [], answers: toAnswers(earlier) }];
+  const remembered = earlier ? [{ layout, columns: choices.columns ?? [], answers: toAnswers(earlier) }] : [];
   const page = await readList(bank, { ...list, remembered, choices: { ...choices, answers: toAnswers(said) } });
   const asked = Object.fromEntries(page.questions.map(({ code, answer }) => [code, answer ?? 'open']));
   if (!Object.values(asked).includes('open')) {

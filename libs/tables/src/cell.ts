@@ -14,11 +14,13 @@ export const visibleText = (text: string): string =>
 
 /** The text with 0 to 9 in place of Arabic, Persian and full-width digits, and with plain marks between them. */
 export const withPlainDigits = (text: string): string =>
-  text
-    .replace(/[\u0660-\u0669\u06f0-\u06f9]/g, (digit) => `${digit.charCodeAt(0) % 16}`)
-    .replace(/[\uff0b-\uff19]/g, (sign) => sign.normalize('NFKC'))
-    .replaceAll('\u066b', '.')
-    .replaceAll('\u066c', ' ');
+  !/[\u0660-\uff19]/.test(text)
+    ? text
+    : text
+        .replace(/[\u0660-\u0669\u06f0-\u06f9]/g, (digit) => `${digit.charCodeAt(0) % 16}`)
+        .replace(/[\uff0b-\uff19]/g, (sign) => sign.normalize('NFKC'))
+        .replaceAll('\u066b', '.')
+        .replaceAll('\u066c', ' ');
 
 /** The letters and currency signs of a text, without accents and in lower case. */
 export const plainLetters = (text: string): string =>
@@ -30,8 +32,14 @@ export const plainLetters = (text: string): string =>
 /** The content of a cell in one line, without blanks around it. */
 export const textIn = (cell: Cell | undefined): string =>
   String(cell ?? '')
-    .replace(/\s+/g, ' ')
+    .replace(/\s{2,}|[^\S ]/g, ' ')
     .trim();
+
+/** The share of the cells that pass a test. In a long column, it is enough if every 13th cell gives the same result. */
+export function sharePassing<Item>(cells: readonly Item[], test: (cell: Item) => boolean): number {
+  const results = cells.length > 400 ? cells.filter((_, index) => index % 13 === 0).map(test) : [];
+  return new Set(results).size === 1 ? Number(results[0]) : cells.filter(test).length / cells.length;
+}
 
 export interface Line {
   /** The row number that a spreadsheet shows, from 1. */

@@ -1,5 +1,6 @@
 // Reads a date as people write it, such as "2027-01-18", "18/01/27" or "18 janv. 2027". If a text can mean several
 // dates, all of them are returned, and the caller chooses.
+import { memoize } from 'es-toolkit';
 import { plainLetters, withPlainDigits, type Cell } from './cell';
 import type { Language } from './marks';
 
@@ -42,10 +43,10 @@ function getMonthNames(language: string): MonthNames {
 }
 
 /** The months of the usual languages and of the writer's. "setiembre" is usual in Spanish, beside "septiembre". */
-const monthNames = (language: Language): MonthNames => [
+const monthNames = memoize((language: Language): MonthNames => [
   ...[...languages, ...(language ? [language] : [])].flatMap(getMonthNames),
   ['setiembre', 9],
-];
+]);
 
 /** Words and endings that are part of a written day: "1er", "5 de abril del 2025", "Jan 3rd". */
 const fillers = new Set('er st nd rd th de del of the do di um'.split(' '));
@@ -68,9 +69,12 @@ export function withoutWeekday(text: string): string {
   return weekdays.has(plainLetters(word)) ? text.slice(word.length) : text;
 }
 
+/** A quick test that most other cells fail. A day has at least two numbers, or eight digits. */
+const mayBeDay = /\d\D+\d|\d{8}/;
+
 /** The day in a text that contains a day and nothing else. A time before or after it is ignored. */
 export function writtenDay(text: string, language?: Language): WrittenDay | undefined {
-  if (text.length > 60) return undefined;
+  if (text.length > 60 || !mayBeDay.test(withPlainDigits(text))) return undefined;
   const plain = withoutWeekday(withPlainDigits(text).trim())
     // Hungarians and Czechs write a blank after each dot: "2026. 03. 09.".
     .replace(/^(\d+\.)\s*(\d\d?\.)\s*(?=\d)/, '$1$2')
@@ -84,7 +88,7 @@ export function writtenDay(text: string, language?: Language): WrittenDay | unde
   // Three numbers with the same mark between them, as in "18/01/2027" and "1-18-27".
   const [, first, mark, second, third] = /^(\d{1,2})\s?([-/. ])\s?(\d{1,2})\s?\2\s?(\d{4}|\d{2})$/.exec(plain) ?? [];
   if (first && mark && second && third) return readInEitherOrder(first, second, third, mark);
-  return readWithMonthName(plain, monthNames(language));
+  return readWithMonthName(plain, language);
 }
 
 /**
@@ -113,12 +117,13 @@ function readInEitherOrder(first: string, second: string, third: string, mark: s
 }
 
 /** Reads a date with the name of a month, such as "18 janv. 2025", "Jan 18, 2025" or "5 de abril de 2025". */
-function readWithMonthName(text: string, names: MonthNames): WrittenDay | undefined {
+function readWithMonthName(text: string, language: Language): WrittenDay | undefined {
   const parts = text.match(/\p{L}[\p{L}\p{M}]*|\d+/gu) ?? [];
   const [first, second, thirdNumber] = parts.filter((part) => /\d/.test(part));
+  if (!first || !second || thirdNumber) return undefined;
   const words = parts.filter((part) => /\p{L}/u.test(part)).map(plainLetters);
-  const month = findMonthInWords(words, names);
-  if (!first || !second || thirdNumber || !month) return undefined;
+  const month = findMonthInWords(words, monthNames(language));
+  if (!month) return undefined;
   const [year, day] = first.length === 4 ? [first, second] : [second, first];
   return clearDay(toIsoDay(year, `${month}`, day));
 }

@@ -29,8 +29,8 @@ const blank = /[\s'’`´]/;
 
 /** Reads a text with exactly one figure. Undefined for any other text. */
 export function writtenFigure(text: string): WrittenFigure | undefined {
-  // A longer text is not meant as a figure.
-  if (text.length > 60) return undefined;
+  // A longer text is not meant as a figure, and neither is a code with a letter between its digits.
+  if (text.length > 60 || !/\p{Nd}/u.test(text) || /\d[a-z]+\d/i.test(text)) return undefined;
   const plain = withPlainDigits(text)
     .trim()
     // Spreadsheets keep a cell as text by an apostrophe before it. One within a word, as in "so'm", is no mark either.

@@ -26,7 +26,7 @@ export function findSigns(steps: readonly Step[]): FoundSigns {
   const [best = [], ...rivals] = findBestOrders(steps);
   const signs = new Map(listSigns(best));
   const rivalSigns = rivals.map((rival) => new Map(listSigns(rival)));
-  const disputed = signs.keys().filter((step) => rivalSigns.some((rival) => rival.get(step) !== signs.get(step)));
+  const disputed = [...signs.keys()].filter((step) => rivalSigns.some((rival) => rival.get(step) !== signs.get(step)));
   return {
     signs,
     unsure: new Set([...disputed, ...collectSteps(listChanceFits(best))]),

@@ -14,6 +14,7 @@ const balanceRow = new RegExp(
 
 /** Whether a text says that the row is a balance, perhaps with its day. "Solde facture 12" is a payment. */
 export function isBalance(text: string): boolean {
+  if (text.length > 200) return false;
   const words = wordsOf(text);
   const rest = words.replace(balanceRow, '').trim();
   return rest !== words && (rest === '' || writtenDay(rest) !== undefined);

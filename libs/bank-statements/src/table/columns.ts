@@ -25,9 +25,9 @@ export function decideColumns(table: BankTable, books: Books): Columns<Meaning> 
     ...sample.columnsWith((cell) => isDay(withDayForNumber(cell)), headedDays),
     ...sample.columnsWith(isDay),
   ]);
-  const amountColumns = difference(
-    sample.columnsWith((cell) => isAmount(cell, books.currency)),
-    dayColumns,
+  const amountColumns = sample.columnsWith(
+    (cell) => isAmount(cell, books.currency),
+    difference(sample.columns, dayColumns),
   );
   const moneyColumns = findMoneyColumns(sample, amountColumns, books);
   const remainingColumns = difference(sample.columns, [...dayColumns, ...Object.values(moneyColumns).flat()]);

@@ -105,7 +105,7 @@ export function setOtherSigns(entries: readonly Entry[], seemsSigned: boolean): 
     for (const payment of unsignedPayments) payment.sign = 1;
     return true;
   }
-  const defaultSign = isSigned && !found.signs.values().some((sign) => sign === -1) ? 1 : undefined;
+  const defaultSign = isSigned && ![...found.signs.values()].includes(-1) ? 1 : undefined;
   for (const payment of unsignedPayments) {
     payment.sign = found.signs.get(payment) ?? defaultSign;
     const contradictsList = isSigned && payment.sign === -1;

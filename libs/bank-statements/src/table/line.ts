@@ -1,7 +1,7 @@
 // Finds out what one line of a table is: a payment, a balance, more text for the line above, or nothing.
 import { orThrow } from '@jointly/kernel';
 import { memoize, sumBy } from 'es-toolkit';
-import { namesMeasure, type Cell, type Figure } from '@jointly/tables';
+import { namesMeasure, textIn, type Cell, type Figure } from '@jointly/tables';
 import type { Books, Direction } from '../list';
 import { isBalance, isIgnorable, isTotal } from './beside-bookings';
 import { findCurrency } from './currency';
@@ -60,7 +60,7 @@ export interface NoPayment {
 }
 
 export const joinTextCells = (line: BankLine): string =>
-  (line.table.columns.text ?? []).flatMap((column) => line.text(column) || []).join(' ');
+  textIn((line.table.columns.text ?? []).map((column) => line.cell(column)).join(' '));
 
 /** Reads the payment in a line, or says why the line has none. */
 export function readLine(line: BankLine, format: TableFormat): Written | NoPayment {

@@ -47,7 +47,7 @@ export function askAboutEachMark(payments: readonly Payment[], table: BankTable,
     const values = { row: line.place, heading: table.headingFor('side'), text: mark };
     answers.set(code, report.ask(code, [...directions, 'EITHER'], values, proposed));
   }
-  if (answers.values().some((answer) => !answer)) throw new Unanswered({ code: 'DIRECTION', values: {} });
+  if ([...answers.values()].includes(undefined)) throw new Unanswered({ code: 'DIRECTION', values: {} });
   return (text: string): Direction | undefined =>
     answers.has(toCode(text)) ? toDirection(answers.get(toCode(text))) : directionInSide(text);
 }

@@ -39,11 +39,11 @@ export function findMoneyColumns(sample: Sample, amounts: readonly number[], { c
   const balance = findBalance(sample, headedBalanceColumns, difference(unknownColumns, paymentColumns), paymentColumns);
   // A column headed as a fee is kept even if its cells are unreadable, so that the person is told of those rows. It is
   // dropped if it holds percentages or codes.
-  const rates = sample.columnsWith((cell) => `${cell}`.includes('%'));
+  const headedFeeColumns = union(sample.whole('fee'), intersection(sample.headed('fee'), amounts));
+  const rates = sample.columnsWith((cell) => `${cell}`.includes('%'), headedFeeColumns);
   const isCode = (cell: Cell) => /^\p{L}/u.test(`${cell}`) && !isAmount(cell, currency);
   const inAllCells = 1;
-  const codes = sample.columnsWith(isCode, sample.columns, inAllCells);
-  const headedFeeColumns = union(sample.whole('fee'), intersection(sample.headed('fee'), amounts));
+  const codes = sample.columnsWith(isCode, headedFeeColumns, inAllCells);
   const fee = difference(headedFeeColumns, [...paymentColumns, ...rates, ...codes]);
   const refund = difference(intersection(sample.headed('refund'), amounts), paymentColumns);
   return { ...payments, balance, fee, refund };

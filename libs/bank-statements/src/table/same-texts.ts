@@ -10,7 +10,12 @@ const mostQuestions = 6;
 /**
  * Returns the words by which lines are compared. Digits are left out, since the text of a balance often has its day.
  */
-const extractWords = (line: BankLine): string => wordsOf(joinTextCells(line).replace(/\d/g, ' ')).slice(0, 80).trim();
+function extractWords(line: BankLine): string {
+  const start = joinTextCells(line)
+    .replace(/[\d ]+/g, ' ')
+    .slice(0, 240);
+  return wordsOf(start).slice(0, 80).trim();
+}
 
 /** Returns the lines whose text the person has called no payment, for this list or an earlier one. */
 export function askWhichAreNoPayments({ lines, leftOut, report }: BankTable): Set<BankLine> {

@@ -1,7 +1,7 @@
 // A "meaning" is what a column holds, such as the day or the amount. `table.columns` has the columns for each meaning.
 // `table.proposed` has those whose heading only hints at it, and `table.chosen` those that the person has explained.
-import { range } from 'es-toolkit';
-import { withDayForNumber, writtenDay, type Cell } from '@jointly/tables';
+import { memoize, range } from 'es-toolkit';
+import { sharePassing, withDayForNumber, writtenDay, type Cell } from '@jointly/tables';
 import type { BankLine, BankTable, Meaning } from './meanings';
 
 export const isDay = (cell: Cell): boolean => typeof cell === 'string' && writtenDay(cell) !== undefined;
@@ -18,6 +18,9 @@ export class Sample {
   readonly columns: readonly number[];
   /** The columns whose heading says nothing, and that the person did not explain. */
   readonly unknown: readonly number[];
+  private readonly filledCells = memoize((column: number) =>
+    this.lines.map((line) => line.cell(column)).filter((cell) => !isBlank(cell)),
+  );
 
   constructor(readonly table: BankTable) {
     const dayColumns = this.headed(...dayMeanings);
@@ -59,9 +62,6 @@ export class Sample {
 
   /** The columns in which at least this share of the filled cells meet a condition. */
   columnsWith(test: (cell: Cell) => boolean, among = this.columns, share = 0.5): number[] {
-    return among.filter((column) => {
-      const cells = this.lines.map((line) => line.cell(column)).filter((cell) => !isBlank(cell));
-      return cells.length > 0 && cells.filter(test).length >= cells.length * share;
-    });
+    return among.filter((column) => sharePassing(this.filledCells(column), test) >= share);
   }
 }

@@ -1,5 +1,5 @@
 // Finds out from words whether money came in or went out.
-import { sortBy, sumBy } from 'es-toolkit';
+import { mapValues, sortBy, sumBy } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import { wordsOf } from '@jointly/tables';
 import type { Direction } from '../list';
@@ -10,10 +10,12 @@ const marks: Readonly<Record<Direction, string>> = {
   OUT: '-|−|–|d|dr|debit|s|soll|lastschrift|belastung|out|sortie|debito|cargo|debe|egreso|salida|withdrawal|sent|envoye|enviado|db|n d|nd|nota de debito|cash out|money out|borc|af|debet|outflow|expense|dare|addebito|saida|дебет|расход',
 };
 
+const markSets = mapValues(marks, (texts) => new Set(texts.split('|')));
+
 export function directionInCell(text: string): Direction | undefined {
   // `wordsOf` removes signs, so a text without letters, such as "+", is compared as it is.
   const words = /\p{L}/u.test(text) ? wordsOf(text) : text.trim();
-  return (['IN', 'OUT'] as const).find((side) => words !== '' && marks[side].split('|').includes(words));
+  return (['IN', 'OUT'] as const).find((side) => markSets[side].has(words));
 }
 
 /**

@@ -3,10 +3,11 @@
 // the line is no payment. Its `sign` is 1 for money in, -1 for money out, and undefined while that is not known.
 import { sortBy } from 'es-toolkit';
 import { groupBy, indexBy, orThrow } from '@jointly/kernel';
-import { dayReader, figureReader, wordsOf } from '@jointly/tables';
+import { dayReader, figureReader, textIn, wordsOf } from '@jointly/tables';
 import type { Booking, Books, ClosingBalance } from '../list';
 import { readOtherReferences } from '../other-references';
 import { findBreaks, findLastBalance } from './balance';
+import { findSigns } from './balance-signs';
 import { findContradictedChoices, hasOwnChoice, setChosenSigns } from './choices';
 import { findAccountCurrencies, findCurrency, isMoney } from './currency';
 import { setOtherSigns, setWrittenSigns } from './directions';
@@ -36,11 +37,11 @@ export function bookingReader(table: BankTable, books: Books): (line: BankLine) 
   }
   const byLine = indexBy(entries, 'line');
   const holderColumns = findHolderColumns(table);
-  const usedColumns = table.columnsFor(...bankMeanings);
+  const usedColumns = new Set(table.columnsFor(...bankMeanings));
   return (line) => {
     const booking = toBooking(orThrow(byLine.get(line), 'the entry of a line'), books, closing);
     if (!booking) return undefined;
-    const otherCells = line.cells.flatMap((_cell, column) => (usedColumns.includes(column) ? [] : line.text(column)));
+    const otherCells = line.cells.filter((cell, column) => cell !== '' && !usedColumns.has(column)).map(textIn);
     return { ...booking, ...readOwnNames(line, holderColumns, booking.direction), ...readOtherReferences(otherCells) };
   };
 }
@@ -147,6 +148,8 @@ function checkBalances(entries: readonly Entry[], { report }: BankTable): void {
   const checkedCount = steps.filter(({ balance, amount }) => balance !== undefined && amount >= 0).length - 1;
   // The report counts one failed check for each break, and the others as passed.
   for (let index = 0; index < checkedCount; index++) report.count('BALANCE', index >= breaks.length);
+  const inGaps = entries.every(hasSign) ? [] : findSigns(entries).inGaps;
+  for (const { sign, balance } of inGaps) if (!sign && balance !== undefined) report.count('BALANCE', false);
 }
 
 function findClosing(entries: readonly Entry[], { decimals }: Books): ClosingBalance | undefined {

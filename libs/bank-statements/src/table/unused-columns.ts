@@ -10,9 +10,13 @@ import { findFurtherNames } from './party-columns';
 import { Sample } from './sample';
 import { directionInCell } from './sides';
 
+/** A table's unused columns share one sample, as long as its columns keep their meanings. */
+const samples = new WeakMap<BankTable['columns'], Sample>();
+
 /** Lists the meanings to offer for an unused column. It is empty if the column can be ignored without a question. */
 export function couldMean(table: BankTable, { index, content }: UnusedColumn, books: Books): Meaning[] {
-  const sample = new Sample(table);
+  const sample = samples.get(table.columns) ?? new Sample(table);
+  samples.set(table.columns, sample);
   if (content === 'NAMES' && mayGiveDirections(table, index)) return ['side'];
   if (content !== 'FIGURES') return findFurtherNames(sample, [index], sample.headed('text')).map(() => 'text');
   // After an answer, a page sends the column as left out. The question must stay, so that the answer can be changed.

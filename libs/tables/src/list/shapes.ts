@@ -1,7 +1,7 @@
 // Calculates the "shape" of each row of a list: the patterns of its cells, such as "a|9x9g|9" for "Oats", "6 x 500 g"
 // and "2.50". Rows that are written alike are read alike, so a person who checks one row of each shape has checked the
 // list. A fine pattern keeps the words of a cell, and a rough pattern only tells figures from words.
-import { maxBy } from 'es-toolkit';
+import { maxBy, memoize } from 'es-toolkit';
 
 /** About as many shapes as a person looks at. */
 const wantedShapes = 50;
@@ -32,7 +32,7 @@ interface Patterns {
  * words repeat, as units do. Other columns, such as those of names, use the rough patterns.
  */
 function findColumnPatterns(texts: readonly string[]): Patterns {
-  const fine = texts.map((text) => (text.length > 30 ? 'a' : finePattern(text)));
+  const fine = texts.map(memoize((text: string) => (text.length > 30 ? 'a' : finePattern(text))));
   const rough = texts.map(roughPattern);
   const count = new Set(fine).size;
   const hasFigures = texts.filter((text) => /^\W*\d/.test(text)).length * 2 > texts.filter(Boolean).length;
@@ -47,12 +47,17 @@ function findColumnPatterns(texts: readonly string[]): Patterns {
  */
 export function calculateShapes(lines: readonly { text(index: number): string }[], used: readonly number[]): string[] {
   let columns = used.slice(0, 60).map((index) => findColumnPatterns(lines.map((line) => line.text(index))));
+  const shapeAt = (index: number) => columns.map(({ patterns }) => patterns[index]).join('|');
+  const hasTooManyShapes = () => {
+    const shapes = new Set<string>();
+    return lines.some((_, index) => shapes.add(shapeAt(index)).size > wantedShapes);
+  };
   for (;;) {
-    const shapes = lines.map((_, index) => columns.map(({ patterns }) => patterns[index]).join('|'));
     const mostVariedColumn = maxBy(columns, ({ count }) => count);
-    if (!mostVariedColumn || mostVariedColumn.count < 2 || new Set(shapes).size <= wantedShapes) return shapes;
+    if (!mostVariedColumn || mostVariedColumn.count < 2 || !hasTooManyShapes()) break;
     columns = columns.map((column) =>
       column === mostVariedColumn ? { ...column, patterns: column.rough, count: 0 } : column,
     );
   }
+  return lines.map((_, index) => shapeAt(index));
 }
