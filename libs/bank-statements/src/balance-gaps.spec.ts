@@ -89,7 +89,8 @@ const anyPayment = fc.record({
 it.each([1, 2, 3])('Only the rows at gaps lack a direction in any long statement (seed %i)', async (seed) => {
   const anyStatement = fc.array(anyPayment, { minLength: 30, maxLength: 230, size: 'max' });
   const property = fc.asyncProperty(anyStatement, fc.boolean(), async (payments, isNewestFirst) => {
-    let [balance, day] = [200, 14];
+    let balance = 200;
+    let day = 14;
     const rows = payments.map(({ size, sign, startsDay, followsMissingRow }) => {
       balance += size * sign + (followsMissingRow ? 0.5 : 0);
       day += Number(startsDay);

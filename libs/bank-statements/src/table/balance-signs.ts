@@ -68,8 +68,8 @@ function listChanceFits(stretches: readonly TriedStretch[]): TriedStretch[] {
  * Rows that are out of order leave at least two gaps in their day or right after it. A row of such a day may be
  * misplaced if its opposite sign follows from another balance of the day.
  */
-function listMisplaced(ofDay: readonly TriedStretch[], all: readonly TriedStretch[]): TriedStretch[] {
-  const next = all[all.findLastIndex((stretch) => stretch === ofDay.at(-1)) + 1];
+function listMisplaced(ofDay: readonly TriedStretch[], stretches: readonly TriedStretch[]): TriedStretch[] {
+  const next = stretches[stretches.findLastIndex((stretch) => stretch === ofDay.at(-1)) + 1];
   // Before the first day and after the last, there is no balance that could show a gap.
   const isAtEdge = !next || ofDay[0]?.from === undefined;
   if (countGaps(ofDay) + Number(isGap(next)) < (isAtEdge ? 1 : 2)) return [];

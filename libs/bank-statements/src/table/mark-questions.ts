@@ -38,7 +38,8 @@ export function askAboutEachMark(payments: readonly Payment[], table: BankTable,
   const answers = new Map<string, string | undefined>();
   for (const { line } of payments) {
     const text = line.text('side');
-    const [mark, code] = [toMark(text), toCode(text)];
+    const mark = toMark(text);
+    const code = toCode(text);
     if (!mark || !(shownMarks.includes(mark) || report.given(code))) continue;
     line.asked.add(code);
     const recalled = needsAnswers ? recallMark(mark, report) : undefined;
