@@ -3,10 +3,12 @@
 // the line is no payment. Its `sign` is 1 for money in, -1 for money out, and undefined while that is not known.
 import { sortBy } from 'es-toolkit';
 import { groupBy, indexBy, orThrow } from '@jointly/kernel';
-import { dayReader, figureReader, wordsOf } from '@jointly/tables';
+import { dayReader, figureReader, textIn, wordsOf } from '@jointly/tables';
 import type { Booking, Books, ClosingBalance } from '../list';
 import { readOtherReferences } from '../other-references';
 import { findBreaks, findLastBalance } from './balance';
+import { findSigns } from './balance-signs';
+import { findContradictedChoices, hasOwnChoice, setChosenSigns } from './choices';
 import { findAccountCurrencies, findCurrency, isMoney } from './currency';
 import { setOtherSigns, setWrittenSigns } from './directions';
 import { isPayment, type Entry } from './entry';
@@ -24,20 +26,22 @@ export function bookingReader(table: BankTable, books: Books): (line: BankLine) 
   const lines = sortBy([...table.lines, ...table.leftOut], ['row']);
   const format = findFormat(table, lines, books);
   const linesWithoutPayment = askWhichAreNoPayments(table);
-  const entries = lines.map((line) => toEntry(line, format, linesWithoutPayment.has(line)));
+  const entries = lines.map((line) => toEntry(line, format, linesWithoutPayment.has(line) && !hasOwnChoice(line)));
   const byCurrency = groupBy(joinTexts(entries), ({ currency }) => currency);
   settleSignsAndFees(table, [...byCurrency.values()], books);
   if (!table.has('balance')) doubtTotals(entries.filter(isPayment));
   const closing = findClosing(byCurrency.get(books.currency) ?? [], books);
-  for (const entry of entries.filter(isPayment).filter(hasSign))
-    entry.line.amount = entry.currency === books.currency ? calculateSignedGross(entry) / 10 ** books.decimals : NaN;
+  for (const entry of entries.filter(isPayment)) {
+    const isKnown = hasSign(entry) && entry.currency === books.currency;
+    entry.line.amount = isKnown ? calculateSignedGross(entry) / 10 ** books.decimals : NaN;
+  }
   const byLine = indexBy(entries, 'line');
   const holderColumns = findHolderColumns(table);
-  const usedColumns = table.columnsFor(...bankMeanings);
+  const usedColumns = new Set(table.columnsFor(...bankMeanings));
   return (line) => {
     const booking = toBooking(orThrow(byLine.get(line), 'the entry of a line'), books, closing);
     if (!booking) return undefined;
-    const otherCells = line.cells.flatMap((_cell, column) => (usedColumns.includes(column) ? [] : line.text(column)));
+    const otherCells = line.cells.filter((cell, column) => cell !== '' && !usedColumns.has(column)).map(textIn);
     return { ...booking, ...readOwnNames(line, holderColumns, booking.direction), ...readOtherReferences(otherCells) };
   };
 }
@@ -86,8 +90,16 @@ function toEntry(line: BankLine, format: TableFormat, isNoPayment: boolean): Ent
     // NaN stands for an unknown amount.
     return { ...entry, day: undefined, sign: 1, amount: movesNothing ? 0 : NaN };
   }
-  const { day, minor } = written;
-  return { ...entry, day, currency: written.currency ?? currency, sign: undefined, amount: Math.abs(minor) };
+  const { hasOwnDay, minor, soundsLikeNoPayment } = written;
+  return {
+    ...entry,
+    // A typed day says nothing about the order of the rows.
+    day: hasOwnDay ? written.day : undefined,
+    currency: written.currency ?? currency,
+    sign: undefined,
+    amount: Math.abs(minor),
+    doubts: soundsLikeNoPayment && !hasOwnChoice(line) ? ['MAY_BE_TOTAL'] : [],
+  };
 }
 
 /**
@@ -115,32 +127,36 @@ function settleSignsAndFees(table: BankTable, entriesByCurrency: readonly (reado
   const payments = entries.filter(isPayment);
   // A list is signed if it shows money out by a minus or in a column of its own. `setOtherSigns` later takes the
   // missing signs from the running balance.
-  const isSigned = setWrittenSigns(payments, table);
+  const isSigned = setWrittenSigns(payments, table, books.isPreview);
   const showsNoDirection = !payments.some(hasSign) && entries.every(({ balance }) => balance === undefined);
   if (isSigned || showsNoDirection) askAboutPlainAmounts(entries, table, books.isPreview);
+  setChosenSigns(payments);
   setFees(table, entriesByCurrency, books);
   const unsignedPayments = payments.filter(({ sign }) => !sign);
-  for (const entriesOfCurrency of entriesByCurrency) {
-    setOtherSigns(entriesOfCurrency, isSigned);
-    if (entriesOfCurrency.every(hasSign)) checkBalances(entriesOfCurrency, table);
-  }
-  if (!isSigned && unsignedPayments.some(({ sign }) => sign === -1)) table.report.note('SIGNS_BY_BALANCE');
+  const staySigned = entriesByCurrency.map((ofCurrency) => setOtherSigns(ofCurrency, isSigned)).every(Boolean);
+  for (const ofCurrency of entriesByCurrency) checkBalances(ofCurrency, table);
+  if (!staySigned && unsignedPayments.some(({ sign }) => sign === -1)) table.report.note('SIGNS_BY_BALANCE');
 }
 
 /** A row that does not fit gets a doubt, so that it is entered only if the person chooses it. */
 function checkBalances(entries: readonly Entry[], { report }: BankTable): void {
-  const breaks = findBreaks(entries);
-  for (const entry of breaks) entry.doubts.push('BALANCE');
+  // An amount without a direction proves nothing, like one that can't be read.
+  const steps = entries.map((entry) => (entry.sign ? entry : { ...entry, amount: NaN }));
+  const breaks = findBreaks(steps);
+  for (const { doubts } of new Set([...breaks, ...findContradictedChoices(entries)])) doubts.push('BALANCE');
   // The oldest balance follows from no other, and one beside an unreadable amount proves nothing.
-  const checkedCount = entries.filter(({ balance, amount }) => balance !== undefined && amount >= 0).length - 1;
+  const checkedCount = steps.filter(({ balance, amount }) => balance !== undefined && amount >= 0).length - 1;
   // The report counts one failed check for each break, and the others as passed.
   for (let index = 0; index < checkedCount; index++) report.count('BALANCE', index >= breaks.length);
+  const inGaps = entries.every(hasSign) ? [] : findSigns(entries).inGaps;
+  for (const { sign, balance } of inGaps) if (!sign && balance !== undefined) report.count('BALANCE', false);
 }
 
 function findClosing(entries: readonly Entry[], { decimals }: Books): ClosingBalance | undefined {
   const balance = entries.every(hasSign) ? findLastBalance(entries) : undefined;
   const day = entries
-    .flatMap((entry) => entry.day ?? [])
+    .filter(isPayment)
+    .map(({ written }) => written.day)
     .sort()
     .at(-1);
   return balance === undefined || !day ? undefined : { day, amount: `${balance / 10 ** decimals}` };
@@ -165,7 +181,7 @@ function toBooking(entry: Entry, books: Books, closing: ClosingBalance | undefin
   const fee = toText(entry.fee);
   if (!entry.sign) throw line.refuse('NO_DIRECTION', written.column);
   if (![amount, fee].every((figure) => isMoney(figure, currency))) throw line.refuse('NO_AMOUNT', written.column);
-  for (const code of entry.doubts) line.doubt(code, code === 'BALANCE' ? 'balance' : written.column);
+  for (const code of new Set(entry.doubts)) line.doubt(code, code === 'BALANCE' ? 'balance' : written.column);
   const refundColumn = line.table.columns.refund?.find((column) => /[1-9]/.test(line.text(column)));
   if (refundColumn !== undefined) line.doubt('REFUND', refundColumn);
   return {
