@@ -79,15 +79,19 @@ test('A treasurer bills and pays a purchase that was quoted in dollars, and read
   await step('imports a bank list with one transfer for two bills, and sees what the cash book lacks', async () => {
     const list = ['2026-04-01,PRESSER 0,50.30,50.30', '2026-04-02,LEDGER FEE,-3.50,46.80'];
     await bring(...list);
-    expect(await words(treasurer)).toMatch(/Presser 0 Pays 2 bills.*differ by 46\.80 ETB on 2 April/);
+    expect(await words(treasurer)).toContain('Presser 0 Pays 2 bills');
+    expect(await words(treasurer)).not.toContain('differ by');
     await treasurer.getByRole('button', { name: /^Enter 1/ }).click();
-    await open(treasurer, 'money/receive?q=presser+0');
-    expect((await rows('To receive')).map((row) => /waiting|Waiting/.test(row))).toEqual([true, true]);
-    await bring(...list);
+    expect(await words(treasurer)).toMatch(/Saved.*differ by 46\.80 ETB on 2 April/);
     const fee = 'LEDGER FEE 2 Apr Not in the cash book -3.50';
     expect(await rows('What explains')).toEqual(['PRESSER 0 1 Apr Recorded, but does not count here yet 50.30', fee]);
+    await treasurer.getByRole('button', { name: 'Enter the remaining rows' }).click();
+    await treasurer.getByText('1 recorded already').waitFor();
+    await open(treasurer, 'money/receive?q=presser+0');
+    expect((await rows('To receive')).map((row) => /waiting|Waiting/.test(row))).toEqual([true, true]);
     await approve();
     await bring(...list);
+    await treasurer.getByRole('button', { name: 'Compare with the cash book' }).click();
     expect(await rows('What explains')).toEqual([fee]);
     await bring(list[0]!);
     await treasurer.getByText('have the same balance on 1 April').waitFor();

@@ -5,7 +5,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { step } from '../../support/harness/story';
 import { birr, found, type Village } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
-import { confirmColumns, signIn, type Page } from '../driver';
+import { confirmColumns, editRow, signIn, type Page } from '../driver';
 
 let server: SpawnedServer;
 let village: Village;
@@ -172,9 +172,9 @@ test('A treasurer splits a row between members that it does not name', async () 
     await page.getByLabel(`Amount ${line}`).fill(amount);
   };
   await preview(list);
-  await page.getByText('Is it for several members?').click();
+  await editRow(page, 2);
   await press('Split between members');
-  expect(await readPage()).not.toContain('no clear match');
+  expect(await readPage()).not.toContain('Choose what 1 payment');
   await typePart(1, 'Presser 0', '100');
   await typePart(2, 'Presser 1', '90.50');
   await press(/^Enter/);

@@ -1,7 +1,7 @@
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
-import { confirmColumns, signIn, updatePreview } from '../driver';
+import { chooseMeaning, confirmColumns, signIn, updatePreview } from '../driver';
 
 const statement = (day: number) =>
   [
@@ -25,8 +25,7 @@ test('A bank statement that can be read in several ways makes the page ask befor
     await confirmColumns(page);
   }
   const update = () => updatePreview(page);
-  const amounts = async () =>
-    (await page.getByRole('table', { name: 'Rows as they will be saved' }).locator('td.num').allInnerTexts()).sort();
+  const amounts = async () => (await page.locator('#rows-TAKEN td.num').allTextContents()).sort();
 
   await step('makes the page ask about its fees with one of its rows, and remember the answer', async () => {
     await paste(statement(15));
@@ -76,13 +75,11 @@ test('A bank statement that can be read in several ways makes the page ask befor
       (word, index) => `2025-12-13,${word},Mill,${index + 1}`,
     );
     await paste(['Date,Transaction Type,Name,Amount', ...rows].join('\n'));
-    await page.getByText('Change the columns').click();
-    await page.getByText(/\d+ more fields/).click();
-    await page.locator('[name="field.side.0"]').selectOption('B');
+    await chooseMeaning(page, 'B', 'Credit or debit');
     await update();
-    await answer({ MONEY_IN: 'Collection' });
-    await answer({ MONEY_OUT: 'Till' });
-    await answer({ 'MONEY_OUT_TOO:Utility': 'Utility', 'MONEY_OUT_TOO:Agent': 'Agent' });
+    await page.getByLabel('“Collection”').selectOption('Money received');
+    for (const word of ['Till', 'Utility', 'Agent']) await page.getByLabel(`“${word}”`).selectOption('Money paid out');
+    await update();
     expect(await amounts()).toEqual(['1.00', '−2.00', '−3.00', '−4.00']);
   });
 
