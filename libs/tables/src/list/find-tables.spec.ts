@@ -29,6 +29,43 @@ describe('The headings of a list', () => {
     expect(tableIn([heading, ['Mill', 'Ada'], heading, ['Summit', '3']]).lines.map(({ row }) => row)).toEqual([2, 4]);
   });
 
+  it.each(['Pay to 1234 5678 9012', '14/11/2025', 2025])('are known beside one cell with %s', (cell) => {
+    const rows = [
+      ['Name', 'Village', 'Phone', cell],
+      ['Mill', 'Hills', '77', ''],
+    ];
+    expect(tableIn(rows).columns).toEqual({ name: [0], village: [1], phone: [2] });
+  });
+
+  it('begin a table also with a long number, so that later headings begin another', () => {
+    const rows = [
+      ['Name', 'Village', 'Phone', 'Account 12345678'],
+      ['Mill', 'Hills', '77'],
+      ['Name', 'Sex'],
+      ['Ada', 'f'],
+    ];
+    expect(tableFinder('members')('', rows).map(({ heading }) => heading.row)).toEqual([1, 3]);
+  });
+
+  it('are matched cell by cell in the row that the person chose', () => {
+    const rows = [
+      ['Name', '14/11/2025', '15/11/2025'],
+      ['Mill', '1', '2'],
+    ];
+    expect(tableFinder('members')('', rows, 1)[0]?.columns).toEqual({ name: [0] });
+  });
+
+  it.each([
+    ['has its figure where the next row has one', ['0911223344', '']],
+    ['has a second figure', ['0911223344', '12.50']],
+  ])('are not seen in an entry that has their words and %s', (_, figures) => {
+    const rows = [
+      ['Business', 'Village', 'Contact', ...figures],
+      ['Mill', 'Hills', 'Ada', '0911223355', ''],
+    ];
+    expect(tableIn(rows).heading.row).toBe(0);
+  });
+
   it('tell the language of the list', () => {
     expect(tableIn([['Vorname', 'Nachname', 'Phone']]).language).toBe('de');
   });

@@ -12,7 +12,7 @@ import {
 } from '../headings';
 import type { FoundTable } from './table';
 
-type MatchRow = (cells: readonly Cell[]) => readonly (Match | undefined)[];
+type MatchCell = (cell: Cell) => Match | undefined;
 
 /**
  * Finds the tables in one sheet. `headingRow` is the number of the row that the person chose as the headings of the
@@ -27,22 +27,21 @@ export type TableFinder<Meaning extends string> = (
 /** Gives the function that finds the tables of one sheet. There is always one, even if no heading is known. */
 export function tableFinder<Meaning extends string>(kind: string): TableFinder<Meaning> {
   const matchCell = memoize(headingMatcher(kind));
-  const matchRow: MatchRow = (cells) => (cells.some(isNumberOrDay) ? [] : cells.map(matchCell));
   return (sheet, rows, headingRow) => {
     const sheetLines = rows.map((cells, index) => ({ row: index + 1, cells }));
     const titles: Cell[] = [];
-    return findStarts(rows, matchRow, headingRow).map((start, index, starts) => {
+    return findStarts(rows, matchCell, headingRow).map((start, index, starts) => {
       const tableLines = sheetLines.slice(start, starts[index + 1]);
       const isChosen = index === 0 && headingRow !== undefined;
       // The index is -1 if the table has no headings.
       const headingIndex = isChosen
         ? headingRow - 1
-        : (findKnownHeadings(tableLines, matchRow) ?? findOtherHeadings(tableLines));
+        : (findKnownHeadings(rows.slice(start, starts[index + 1]), matchCell) ?? findOtherHeadings(tableLines));
       const heading = tableLines[headingIndex] ?? { row: 0, cells: [] };
       const above = tableLines.slice(0, Math.max(0, headingIndex));
       titles.push(...above.flatMap(({ cells }) => cells.filter(isFilled)).slice(0, 200));
       const lines = tableLines.slice(headingIndex + 1).filter((line) => hasOwnContent(line, heading));
-      const matches = matchRow(heading.cells);
+      const matches = heading.cells.map(matchCell);
       const title = titles.slice(0, 200).join(' \n ');
       // A heading is "whole" if it has no unknown words. Other matches only propose a meaning.
       const columns = groupColumnsByMeaning<Meaning>(
@@ -70,28 +69,45 @@ export function tableFinder<Meaning extends string>(kind: string): TableFinder<M
 const hasOwnContent = ({ cells }: Line, heading: Line): boolean =>
   cells.some((cell, column) => cell !== (heading.cells[column] ?? '')) && cells.some(isFilled);
 
-/** Whether a cell has a workbook's number, a date, or seven digits or more. A row with such a cell has no headings. */
+/** Whether a cell has a workbook's number, a date, or seven digits or more. Few headings have one. */
 const isNumberOrDay = (cell: Cell) => typeof cell === 'number' || /\d(?:\D?\d){6}/.test(cell) || writtenDay(cell);
 
 const countFilled = (cells: readonly Cell[]): number => cells.filter(isFilled).length;
+
+const hasDigit = (cell: Cell | undefined): boolean => /\d/.test(`${cell}`);
+
+/**
+ * Whether a row has headings although one of its cells has a figure, such as the number of an account. It needs three
+ * exactly known headings. An entry could have such words too, but has its digits in the same columns as the next one.
+ */
+function hasHeadingsBesideFigure(rows: Rows, index: number, matchCell: MatchCell): boolean {
+  const cells = rows[index] ?? [];
+  const below = rows.slice(index + 1, index + 10).find((row) => countFilled(row) > 1);
+  if (!below || cells.every((cell, column) => hasDigit(cell) === hasDigit(below[column]))) return false;
+  const figures = cells.filter((cell) => hasDigit(cell) && (isNumberOrDay(cell) || !matchCell(cell)));
+  return figures.length <= 1 && countExactMeanings(cells.map(matchCell)) >= 3;
+}
 
 /**
  * Returns the index of each table's first row. A sheet can have several tables, such as one for each month. A row with
  * other headings than the previous table's begins a new table.
  */
-function findStarts(rows: Rows, matchRow: MatchRow, headingRow: number | undefined): number[] {
+function findStarts(rows: Rows, matchCell: MatchCell, headingRow: number | undefined): number[] {
   const firstSearched = countChosenRows(rows, headingRow);
   let lastHeadings = rows[firstSearched - 1]?.join('|') ?? '';
   const headingIndexes: number[] = [];
   for (const [index, cells] of rows.entries()) {
     if (index < firstSearched) continue;
     const text = cells.join('|');
-    // A heading neither begins with a digit or a sign, nor has three digits in a row.
-    if (text === lastHeadings || /(^|\|)[\d+-]|\d{3}/.test(text)) continue;
+    if (text === lastHeadings) continue;
+    // A heading rarely begins with a digit or a sign, or has three digits in a row. Such a row must follow a gap.
+    const hasFigure = /(^|\|)[\d+-]|\d{3}/.test(text) || cells.some(isNumberOrDay);
+    const followsGap = () => countFilled(rows[index - 1] ?? []) < 2;
+    if (hasFigure && !(followsGap() && hasHeadingsBesideFigure(rows, index, matchCell))) continue;
     // A row of headings needs two known meanings. Below the first headings, and in a row with digits, only cells that
     // exactly equal a known heading count.
     const count = lastHeadings !== '' || /\d/.test(text) ? countExactMeanings : countMeanings;
-    if (count(matchRow(cells)) < 2) continue;
+    if (count(cells.map(matchCell)) < 2) continue;
     lastHeadings = text;
     headingIndexes.push(index);
   }
@@ -112,9 +128,10 @@ function countChosenRows(rows: Rows, headingRow: number | undefined): number {
 }
 
 /** The index of the row with the most known headings, at least two, among the first 100. */
-function findKnownHeadings(lines: readonly Line[], matchRow: MatchRow): number | undefined {
-  const candidates = lines.slice(0, 100).flatMap(({ cells }, index) => {
-    const matches = matchRow(cells);
+function findKnownHeadings(rows: Rows, matchCell: MatchCell): number | undefined {
+  const candidates = rows.slice(0, 100).flatMap((cells, index) => {
+    if (cells.some(isNumberOrDay) && !hasHeadingsBesideFigure(rows, index, matchCell)) return [];
+    const matches = cells.map(matchCell);
     // A row of names, such as "Village Mill", can contain as many known words. Whole headings count more.
     return countMeanings(matches) < 2 ? [] : { index, score: countMeanings(matches) + countExactMeanings(matches) / 2 };
   });
