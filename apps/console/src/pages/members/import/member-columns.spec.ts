@@ -1,4 +1,6 @@
-import { readList } from '@jointly/tables';
+import { isEqual } from 'es-toolkit';
+import { columnName, readList, type ColumnChoice } from '@jointly/tables';
+import { meanings } from './member-columns';
 import { members } from './member-list';
 
 /** The open questions and faults, or else the first member with the columns that are named as not used. */
@@ -85,4 +87,61 @@ it.each(['ID', 'No.', 'N°', 'ID number'])('A column "%s" has no member numbers'
 
 it.each(['new', '0'])('Among member numbers, "%s" is none', async (text) => {
   expect(await read(['Name;Member no', `Elm;${text}`, 'Oak;7', 'Yew;8'])).toBe('Elm; unused: ');
+});
+
+describe('A column that the person chose', () => {
+  const cells = {
+    enterprise: 'Elm Dairy',
+    name: 'Ada Hill',
+    givenName: 'Bea',
+    surname: 'Stone',
+    person: 'Cora Lake',
+    phone: '0911223344',
+    email: 'ada@example.org',
+    village: 'Hills',
+    registrationNumber: 'R-77',
+    memberNumber: '12',
+    sex: 'female',
+    yearOfBirth: '1980',
+  };
+  const headings = [
+    'Business',
+    'Name',
+    'First name',
+    'Surname',
+    'Owner',
+    'Contact',
+    'Phone',
+    'E-mail',
+    'Village',
+  ].concat(['Registration date', 'Member number', 'Old member number', 'Sex', 'Year of birth', 'Elm Dairy', '%', 'kg']);
+
+  async function readMembers(rows: readonly (readonly string[])[], columns?: readonly ColumnChoice[]) {
+    const answers = Object.entries({ HEADING_ROW: '1', OWN_NUMBERS: 'YES' }).map(([question, answer]) => ({
+      question,
+      answer,
+    }));
+    const content = rows.map((row) => row.join(';')).join('\n');
+    const list = await readList(members, { content, known: 'ET', choices: { columns, answers } });
+    return { values: list.rows.map(({ value }) => value), columns: list.columns };
+  }
+
+  it.each(meanings)('is read as %s below any heading, and so is the layout that is reported', async (meaning) => {
+    const isName = ['enterprise', 'name'].includes(meaning);
+    const first = isName ? ['Village', cells.village] : ['Business', cells.enterprise];
+    const toRows = (heading: string) => [
+      [first[0]!, heading],
+      [first[1]!, cells[meaning]],
+    ];
+    const choice = [{ column: columnName(1), meaning }];
+    const { values } = await readMembers(toRows('Zq'), choice);
+    expect(JSON.stringify(values)).toContain(cells[meaning].slice(1).replace('emale', 'EMALE'));
+    const vetoes: string[] = [];
+    for (const heading of headings) {
+      const chosen = await readMembers(toRows(heading), choice);
+      const again = await readMembers(toRows(heading), chosen.columns);
+      if (!isEqual(chosen.values, values) || !isEqual(again, chosen)) vetoes.push(heading);
+    }
+    expect(vetoes).toEqual([]);
+  });
 });
