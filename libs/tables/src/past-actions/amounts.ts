@@ -14,10 +14,12 @@ import { addUp, isAbout, isSumOfShares, largestFigure, multiply, sumOf } from '.
 import type { Figures, Line, ListedAction, Part, ReadLine } from './meanings';
 import { addUpByMember } from './repeats';
 import type { Stated } from './scope';
+import type { Bearer } from './shared-costs';
 import { forSheet } from './subjects';
 import { mentions } from './words';
 
-type Amounts = Pick<ListedAction, 'amount' | 'costs' | 'tax' | 'grant' | 'priceAlone' | 'parts'>;
+type Amounts = Pick<ListedAction, 'amount' | 'costs' | 'tax' | 'grant' | 'priceAlone' | 'parts'> &
+  Pick<Bearer, 'goods' | 'membersPart'>;
 
 /** Freight adds to the total of a purchase, and lowers that of a sale. */
 const signedCosts = ({ value }: ReadLine, { costs }: Figures) =>
@@ -143,6 +145,8 @@ function withoutOutsiders({ whole, parts }: Stated, amount: string): Amounts {
     grant,
     priceAlone: whole.priceAlone,
     parts: addUpByMember(members),
+    goods: amount,
+    membersPart: shareOf(1, parts),
   };
 }
 

@@ -1,22 +1,16 @@
 // Calculates what each member would have paid or earned alone.
 import { Decimal } from 'decimal.js';
 import { sortBy } from 'es-toolkit';
-import { addUp, largestFigure, multiply, sumOf } from './figures';
+import { addUp, largestFigure, multiply, runningSplitter, sumOf } from './figures';
 import type { FigureMeaning, Figures, Part, ReadLine } from './meanings';
 import type { Stated } from './scope';
 
-/** Shares the action's amount alone by size. Running sums are rounded, so that the parts add up. */
+/** Shares the action's amount alone by size. */
 function shareAlone({ whole: { alone }, parts }: Stated, size: FigureMeaning, decimals: number): readonly Part[] {
   if (!alone || parts.some((part) => part.alone)) return parts;
-  const perUnit = new Decimal(alone).div(sumOf(parts, size));
-  const shareOf = (units: Decimal) => perUnit.times(units).toDecimalPlaces(decimals);
-  let unitsSoFar = new Decimal(0);
+  const take = runningSplitter(alone, sumOf(parts, size), decimals);
   // The order of the rows or columns must not move a cent.
-  return sortBy(parts, [({ memberId }) => memberId ?? '']).map((part) => {
-    const sharedBefore = shareOf(unitsSoFar);
-    unitsSoFar = unitsSoFar.plus(part[size] ?? 0);
-    return { ...part, alone: shareOf(unitsSoFar).minus(sharedBefore).toFixed() };
-  });
+  return sortBy(parts, [({ memberId }) => memberId ?? '']).map((part) => ({ ...part, alone: take(part[size]) }));
 }
 
 /** Where members have only amounts, a price alone counts for the quantity of the whole action. */

@@ -21,7 +21,8 @@ import {
   type Table,
 } from './meanings';
 import { QuantityReader, type Measured } from './quantities';
-import { findUnit } from './units';
+import { holdsMeasure } from './subjects';
+import { findUnit, isSameUnit } from './units';
 import { mentions } from './words';
 
 const mostDecimals = 6;
@@ -116,7 +117,8 @@ export class FigureCells {
     const { currency } = this.known;
     const isRowOwn = !this.isForeign(line) || (typeof at === 'number' && this.isConverted(line));
     const isOwn = isRowOwn && (isBlank(words) || namesMeasure(words, { currency }));
-    if (!isOwn || namesOtherCurrency(heading, currency)) throw line.refuse('NO_BOOK_AMOUNT', at, { currency });
+    const isHeadingForeign = namesOtherCurrency(heading, currency) && holdsMeasure(this.table, heading);
+    if (!isOwn || isHeadingForeign) throw line.refuse('NO_BOOK_AMOUNT', at, { currency });
   }
 
   /** Reads all figures of a line that are in no member's column, and collects the units that they name. */
@@ -128,13 +130,19 @@ export class FigureCells {
       const figure = meaning === 'quantity' ? this.quantities.read(line) : this.readColumn(line, meaning);
       if (figure) figures[meaning] = figure.value;
       if (figure?.unit && meaning.startsWith('price')) priceUnits[meaning] = figure.unit;
-      else if (figure?.unit) units.push(figure.unit);
+      else if (figure?.unit && !this.isOverruled(meaning, figure.unit, units[0])) units.push(figure.unit);
     }
     // A price for all rows counts only where the list has no cost.
     if (!this.table.columns.price && (figures.amount ?? figures.total)) delete figures.price;
     if (figures.tax && this.isTaxRate(line, figures))
       Object.assign(figures, { tax: undefined, taxRate: readTaxRate(line, 'tax', figures.tax) });
     return { figures, units, priceUnits };
+  }
+
+  /** Whether the person denies a heading's unit that contradicts the unit of the row. */
+  private isOverruled(meaning: FigureMeaning, unit: string, unitOfRow = unit): boolean {
+    const heading = this.table.headingFor(meaning);
+    return !isSameUnit(unitOfRow, unit) && findUnit(heading) === unit && !holdsMeasure(this.table, heading);
   }
 
   /** XXX is the code for no currency. */

@@ -32,6 +32,21 @@ export const sumOf = (parts: readonly Figures[], meaning: FigureMeaning) => addU
 export const multiply = (price: string | undefined, quantity: Decimal.Value | undefined) =>
   price && quantity ? new Decimal(price).times(quantity).toFixed() : undefined;
 
+/**
+ * Returns the function that takes the part of an amount for the next size. It rounds the running sum, so that the parts
+ * add up: three equal parts of 10.00 are 3.33, 3.34 and 3.33.
+ */
+export function runningSplitter(amount: string | undefined, allSizes: Decimal, decimals: number) {
+  const perUnit = addUp([amount]).div(allSizes);
+  const shareOf = (units: Decimal) => perUnit.times(units).toDecimalPlaces(decimals);
+  let unitsSoFar = new Decimal(0);
+  return (size: string | undefined): string => {
+    const sharedBefore = shareOf(unitsSoFar);
+    unitsSoFar = unitsSoFar.plus(size ?? 0);
+    return shareOf(unitsSoFar).minus(sharedBefore).toFixed();
+  };
+}
+
 /** Whether two figures are equal, apart from the rounding of so many cells. */
 export const isAbout = (left: Decimal.Value, right: Decimal.Value, decimals: number, cellCount = 1): boolean =>
   new Decimal(left)

@@ -12,7 +12,7 @@ import type { UnusedColumn } from '../list/kind';
 import { pricedPer } from '../price-list/words';
 import { namesOtherCurrency } from '../units';
 import { adjustments, figureMeanings, type Meaning, type PastActionsKnown, type Table } from './meanings';
-import { headingSplitter } from './member-headings';
+import { headingSplitter, isIgnoredParticipant } from './member-headings';
 import { getNameLists } from './name-lists';
 import { findUnit, isPerUnit, isSameUnit, toHours } from './units';
 import { means, mentions } from './words';
@@ -135,5 +135,7 @@ function listPossibleMeanings(
   return hasMemberColumns || table.has('sharedBy') ? ['payer'] : ['member', 'payer', 'sharedBy'];
 }
 
-export const couldMean = (table: Table, column: UnusedColumn, known: PastActionsKnown): Meaning[] =>
-  listPossibleMeanings(table, column, known).filter((meaning) => !table.columns[meaning]);
+export function couldMean(table: Table, column: UnusedColumn, known: PastActionsKnown): Meaning[] {
+  if (isIgnoredParticipant(table, column.index, known)) return [];
+  return listPossibleMeanings(table, column, known).filter((meaning) => !table.columns[meaning]);
+}

@@ -164,7 +164,7 @@ describe('A list from a logbook, a household or an app', () => {
       list('Cost;Alder;Cedar;Oak', 'Van;9;6;-3;-3'),
       'Van: Alder 3, Cedar 3 paid by Alder',
     ],
-    ['MEMBER_COLUMN:E al', 'Alder', list('Supplier;Amount;Al', 'Oats;Cedar;6;6'), 'Oats: Alder 6'],
+    ['MEMBER_COLUMN:E al', 'Alder', list('Vendor;Amount;Al', 'Oats;Cedar;6;6'), 'Oats: Alder 6'],
     ['REPAYMENT:transfer', 'NO', list('Member;Amount;Category', 'Taxi;Alder;6;Transfer'), 'Taxi: Alder 6'],
     [
       'REPAYMENT:betalning',

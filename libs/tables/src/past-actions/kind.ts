@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { sumBy, uniq } from 'es-toolkit';
 import type { ListKind } from '../list/kind';
 import type { Report } from '../list/report';
+import { isKindUnclear } from './action-kind';
 import { joinToActions } from './actions';
 import { decide } from './columns';
 import { couldMean } from './further-columns';
@@ -12,6 +13,7 @@ import {
   meanings,
   moneyMeanings,
   pastActionLimits,
+  rowKinds,
   type ActionLine,
   type ListedAction,
   type Meaning,
@@ -23,6 +25,7 @@ import { rowReader } from './rows';
 import { sums } from './sums';
 import { turnOnRequest } from './turned';
 import { joinUnitRow } from './unit-row';
+import { listIgnoredColumns } from './unknown-columns';
 
 /** A program sees no warnings, so it has to agree that a sheet or a table is not read. */
 function askAboutUnread(report: Report, { isPreview }: PastActionsKnown): void {
@@ -38,7 +41,7 @@ export const pastActions: ListKind<Meaning, ActionLine, PastActionsKnown, readon
   meanings,
   // More than one column can have these meanings.
   several: ['share', 'outlay'],
-  // The person can type one value for all rows in place of these columns.
+  // The person can type one value for all rows in place of these columns, or for their empty cells.
   constants: ['date', 'title', 'unit', 'price', 'payer'],
   // A table needs one meaning of each group.
   needs: [['date'], ['title'], ['member', 'share', 'sharedBy', 'payer', 'outlay']],
@@ -46,23 +49,29 @@ export const pastActions: ListKind<Meaning, ActionLine, PastActionsKnown, readon
   takesProposed: ['party'],
   // These count only once if their cell is merged over several rows.
   countsOnce: ['quantity', ...moneyMeanings, 'share'],
+  groups: { options: rowKinds, isUnclear: isKindUnclear },
   readsAllSheets: true,
   reshape: (rows, choices = {}) => joinUnitRow(turnOnRequest(rows, choices)),
   decide,
   isUnattended: ({ isPreview }) => !isPreview,
   couldMean,
   rowReader,
-  sums,
+  sums(table, known) {
+    const sumsOfTable = sums(table, known);
+    // An ignored column is shown as unused only now that all rows are read, so that the import reads them alike.
+    if (known.isPreview) for (const index of listIgnoredColumns(table)) table.assign(index);
+    return sumsOfTable;
+  },
   // Rows with the same shape were read alike, so the person checks only one of them.
   shapeOf: ({ value: { head, whole, parts } }) =>
-    [head.kind, Object.keys(whole), Object.keys(parts[0] ?? {})].join(' '),
+    [head.kind, head.isSharedCost, Object.keys(whole), Object.keys(parts[0] ?? {})].join(' '),
   check(lines, known, report) {
     askAboutUnread(report, known);
     // A list can have several tables, and the limits are for all of them.
     const { rows, figures } = pastActionLimits;
     if (lines.length > rows || sumBy(lines, ({ value }) => value.parts.length) > figures)
       report.fail('TOO_MANY_ACTIONS', pastActionLimits);
-    checkInvoiceCosts(lines);
+    checkInvoiceCosts(lines.filter(({ value }) => !value.head.isSharedCost));
     // Rows are joined to actions only once all are read, since a member's faulty row may belong to any action.
     const lacksRows = (table: Table) =>
       table.has('member') && table.lines.some(({ status }) => status === 'WRONG' || status === 'WAITING');

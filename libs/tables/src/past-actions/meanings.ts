@@ -49,6 +49,9 @@ export type Meaning = (typeof meanings)[number] | 'month' | 'other';
 export type FigureMeaning = (typeof figureMeanings)[number];
 
 export const actionKinds = ['PURCHASE', 'SALE', 'CAMPAIGN', 'MACHINE'] as const;
+/** What the person can say that a row is. A shared cost, such as freight, is borne by the actions of its day. */
+export const rowKinds = [...actionKinds, 'SHARED_COST'] as const;
+export type RowKind = (typeof rowKinds)[number];
 
 /** `figures` counts the members' shares in all rows. */
 export const pastActionLimits = { rows: 5_000, figures: 30_000 } as const;
@@ -79,6 +82,8 @@ export interface Head {
   readonly kind: (typeof actionKinds)[number];
   /** Whether its rows are what members still owe the payer. */
   readonly isDebtOnly?: true;
+  /** Whether its row is no action, but a cost that the actions of its day share. `kind` then says nothing. */
+  readonly isSharedCost?: true;
   readonly title: string;
   /** The supplier or buyer, as the list writes it. */
   readonly party: string;

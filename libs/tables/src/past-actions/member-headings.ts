@@ -33,6 +33,16 @@ function isSecondOfPair(table: Table, index: number): boolean {
 }
 
 /**
+ * Whether the person chose a column as unused, after the answer to ignore it. A preview reports such a column as unused,
+ * so that choice must change nothing. An ignored participant still counts in an app's balances.
+ */
+export function isIgnoredParticipant(table: Table, index: number, known: PastActionsKnown): boolean {
+  if (table.chosen.get(index) !== 'none' || table.has('member') || table.has('sharedBy')) return false;
+  const isFurtherColumn = table.report.given(`UNUSED_FIGURES:${table.prefix}${columnName(index)}`);
+  return !isFurtherColumn && headingSplitter(table, known)(index).answer === 'IGNORE';
+}
+
+/**
  * Returns the function that reads a column's heading. "Paid by Alder (€)" gives the name, the role `outlay` and the
  * measure "€".
  */

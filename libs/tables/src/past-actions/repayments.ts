@@ -68,6 +68,14 @@ function movesWholeAmount(line: Line, filled: readonly number[]): boolean {
   return filled.length === 2 && hasDebt && filled.every((index) => valueAt(index) === valueAt('amount'));
 }
 
+/** Whether a row is for one participant who is not its one payer. "All" and "All but Cedar" stand for several. */
+function isOneOther([name, secondName]: readonly string[], payer: string, known: PastActionsKnown): boolean {
+  if (name === undefined || secondName !== undefined) return false;
+  const names = getNameLists(known);
+  const namesSeveral = names.findExceptions(name) ?? names.findExceptions(payer);
+  return !namesSeveral && wordsOf(name) !== wordsOf(payer);
+}
+
 /** In any language, a category that only transfers have may be that of repayments. */
 function ownCategoryFinder(table: Table, isTransfer: (line: Line) => boolean) {
   const unread = difference([...table.heading.cells.keys()], Object.values(table.columns).flat());
@@ -97,8 +105,7 @@ export function repaymentSkipper(
   return (line: Line): void => {
     const filled = listFilled(line);
     const involved = [...filled.map((index) => table.headingOf(index)), ...names.split(line.text('sharedBy'))];
-    const isForOneOther =
-      involved.length === 1 && involved[0] !== line.text('payer') && (isFromApp || table.has('payer'));
+    const isForOneOther = isOneOther(involved, line.text('payer'), known) && (isFromApp || table.has('payer'));
     const isTransfer = isForOneOther || movesWholeAmount(line, filled);
     const parties = isForOneOther ? [...involved, line.text('payer')] : involved;
     // A row that names only its payer does not show where the money went.

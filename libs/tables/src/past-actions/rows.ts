@@ -3,6 +3,8 @@
 // what one member paid. `firstLines` maps each member's row to the first row of its action.
 import { partition, sumBy } from 'es-toolkit';
 import { listAllLines } from '../list/sums';
+import { findChoice } from './action-kind';
+import { readSharedCost, sharedCostAsker } from './cost-rows';
 import { findLegend, isNote, isUnused } from './entries';
 import { FigureCells } from './figure-cells';
 import { hasMinus } from './figures';
@@ -22,6 +24,7 @@ import { payerReader } from './payers';
 import { isOpenDebt, repaymentSkipper } from './repayments';
 import { SharedByReader } from './shared-by';
 import { findTotals } from './totals';
+import { fillEmptyCells, typedPriceReader } from './typed-values';
 import { settleUnknownColumns, type MemberColumn } from './unknown-columns';
 import { keepActionsWhole } from './whole-actions';
 
@@ -34,26 +37,7 @@ function isTooLong(table: Table): boolean {
   return lines.length > pastActionLimits.rows || sumBy(memberColumns, countFigures) > pastActionLimits.figures;
 }
 
-/** A list of deliveries or hours may have no price. The person types one, which is for the first row's unit. */
-function typedPriceReader(table: Table) {
-  const { columns, report } = table;
-  const moneyColumns = table.columnsFor('price', 'amount', 'total');
-  // An unknown column may still turn out to be the price.
-  const isSettled = report.questions.every(({ code, answer }) => answer ?? !code.startsWith('UNUSED_FIGURES'));
-  const needsPrice = isSettled && report.mayAsk('ALL:price') && table.cells(...moneyColumns).length === 0;
-  // An empty column of prices loses its meaning, so that the typed price counts in its place.
-  if (needsPrice) for (const index of columns.price ?? []) table.assign(index);
-  let firstUnit: string | undefined;
-  return (line: Line, row: RowFigures): RowFigures => {
-    if (!needsPrice || row.parts.length === 0 || [row.whole, ...row.parts].some(({ amount }) => amount)) return row;
-    firstUnit ??= row.units[0];
-    // This throws until a price is typed. The list is then read again, with that price in every row.
-    line.ask('ALL:price', [], 'title', undefined, { unit: firstUnit ?? 'none' });
-    return firstUnit ? { ...row, priceUnits: { price: firstUnit, ...row.priceUnits } } : row;
-  };
-}
-
-/** Returns the function that reads a row's figures and payers, or skips a row that is no joint action. */
+/** Returns the functions that tell what a row is, and that read its figures and payers. */
 function figuresReader(
   table: Table,
   known: PastActionsKnown,
@@ -84,14 +68,25 @@ function figuresReader(
     partCount += figures.parts.length;
     return payers.length > 0 ? { ...figures, payers } : figures;
   }
-  return { skipRepayment, readFigures };
+  const askAboutCost = sharedCostAsker(table, entries, firstLines, indexes);
+  /** Returns the person's choice for a row. Without one, it skips a repayment. */
+  function classify(line: Line, first: Line) {
+    const choice = findChoice(line, first);
+    if (!choice && !isOpenDebt(first)) skipRepayment(line);
+    // An app shows only zeros if a member paid for itself.
+    const isOwnExpense = isSigned && indexes.some((index) => line.text(index));
+    return choice === 'SHARED_COST' || isOwnExpense ? choice : (askAboutCost(line, first) ?? choice);
+  }
+  return { classify, readFigures, cells };
 }
 
 function classifyLines(table: Table) {
   const allLines = listAllLines(table);
   const totals = findTotals(table, allLines);
   const legend = findLegend(table, allLines);
-  const lines = allLines.filter((line) => !totals.has(line) && !legend.has(line));
+  // The choice for a single row makes it an entry. That for a group does not, since a group can have subtotals.
+  const isChosen = (line: Line) => line.choice && table.report.answerTo(`ROW_IS:${line.place}`);
+  const lines = allLines.filter((line) => isChosen(line) || (!totals.has(line) && !legend.has(line)));
   const entries = new Set(lines.filter((line) => !isNote(line)));
   return { lines, totals, legend, entries, firstLines: findFirstLines(table.has('member') ? lines : []) };
 }
@@ -114,20 +109,23 @@ export function rowReader(table: Table, known: PastActionsKnown): (line: Line) =
   // Freight or tax that stands only in a row of totals would be lost, so that row is refused.
   const unstated = (['costs', 'tax'] as const).filter((meaning) => !lines.some((line) => line.text(meaning)));
   const readHead = headReader(table, lines, known);
-  const { skipRepayment, readFigures } = figuresReader(table, known, [...entries], memberColumns, firstLines);
+  const usedEntries = [...entries].filter((line) => !isUnused(line, firstLines.get(line) ?? line, indexes));
+  fillEmptyCells(usedEntries, firstLines);
+  const { classify, readFigures, cells } = figuresReader(table, known, [...entries], memberColumns, firstLines);
   return (line) => {
     const first = firstLines.get(line) ?? line;
     const onlyInTotal = unstated.find((meaning) => /[1-9]/.test(line.text(meaning)));
     if (onlyInTotal) throw line.refuse('ONLY_IN_TOTAL', onlyInTotal);
-    if (legend.has(line)) return undefined;
+    if (legend.has(line) && !entries.has(line)) return undefined;
     if (!entries.has(line)) throw line.skip(totals.has(line) ? 'TOTAL' : 'NO_PART');
     if (isUnused(line, first, indexes)) return undefined;
     const continuesHeadings = line === table.lines[0] && !line.text('title') && !/\p{N}/u.test(line.cells.join(''));
     if (continuesHeadings) throw line.refuse('SECOND_HEADINGS');
     if (incompleteLines.has(line)) throw line.skip('ACTION_LEFT_OUT');
-    if (!isOpenDebt(first)) skipRepayment(line);
-    const head = readHead(line, first);
-    const figures = readFigures(line);
+    const choice = classify(line, first);
+    const head = readHead(line, first, choice);
+    const isSharedCost = head ? head.isSharedCost : choice === 'SHARED_COST';
+    const figures = isSharedCost ? readSharedCost(line, cells) : readFigures(line);
     const cancelledAt = line.cells.findIndex((cell) => saysCancelled.test(`${cell}`));
     if (cancelledAt >= 0) line.doubt('MAY_BE_CANCELLED', cancelledAt);
     if (!head) line.wait();

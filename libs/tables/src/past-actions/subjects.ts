@@ -17,6 +17,12 @@ export function forSheet(code: string, { prefix }: Table): string {
   return topic ? `${code}:${topic}` : code;
 }
 
+/** Whether the unit or the currency in a heading holds for the figures below it. Only a person can deny that. */
+export function holdsMeasure({ report }: Table, heading: string): boolean {
+  const code = `HEADING_MEASURE:${toSubject(heading)}`;
+  return !report.mayAsk(code) || report.ask(code, ['YES', 'NO'], { heading }, 'YES') !== 'NO';
+}
+
 /** Asks the person to type a figure above zero. An unclear one, such as "1.250", refuses the row. @throws Unanswered */
 export function askForFigure(line: Line, code: string, values: Remark['values']): string {
   const text = line.ask<string>(code, [], 'title', undefined, values);

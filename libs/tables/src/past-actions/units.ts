@@ -74,8 +74,16 @@ function findUnitByPrice(first: ReadLine, lines: readonly ReadLine[]): string | 
   return mayBeMinutes && report.askPerson('TIME_IN', ['h', 'min'], { row: first.place }) === 'min' ? 'min' : unit;
 }
 
+/** The unit that was typed for all rows counts for goods whose cell is empty, and not for equal shares. */
+function findTypedUnit(first: ReadLine): string | undefined {
+  const { table, value } = first;
+  if (!table.columns.unit || table.has('sharedBy') || value.countsShares || first.text('unit')) return undefined;
+  first.fillEmpty('unit');
+  return first.text('unit') || undefined;
+}
+
 export function findOnlyUnit(first: ReadLine, lines: readonly ReadLine[]): string | undefined {
-  const written = lines.flatMap(({ value }) => value.units)[0] ?? findUnitByPrice(first, lines);
+  const written = lines.flatMap(({ value }) => value.units)[0] ?? findTypedUnit(first) ?? findUnitByPrice(first, lines);
   if (!written) return undefined;
   const unit = tidyUnit(written);
   if (unit.length > longestUnit) throw first.refuse('TEXT_TOO_LONG', 'unit', { most: longestUnit });

@@ -3,11 +3,13 @@
 // column with what one participant paid, such as "Paid by Alder", has the meaning `outlay`.
 import { columnName } from '../choices';
 import { Unanswered, unlessUnanswered } from '../list/report';
+import { namesOtherCurrency } from '../units';
 import { isBlank } from './figures';
 import { adjustments, figureMeanings, type Part, type PastActionsKnown, type Table } from './meanings';
-import { headingSplitter } from './member-headings';
+import { headingSplitter, isIgnoredParticipant } from './member-headings';
 import { getNameLists } from './name-lists';
 import { memberReader } from './names';
+import { holdsMeasure } from './subjects';
 
 export interface MemberColumn {
   readonly index: number;
@@ -22,13 +24,17 @@ export function requireOwner(owner: Part | undefined): Part {
   return owner;
 }
 
-/** Asks about each unknown column, and gives it the field that the person names. Returns the participants' columns. */
-export function settleUnknownColumns(table: Table, known: PastActionsKnown): MemberColumn[] {
+const ignoredByTable = new WeakMap<Table, number[]>();
+
+/** Lists the columns with figures that the person's answers ignore. They keep the meaning `share` while rows are read. */
+export const listIgnoredColumns = (table: Table): number[] => ignoredByTable.get(table) ?? [];
+
+/** Returns the function that asks whose or what a column is. */
+function columnIdentifier(table: Table, known: PastActionsKnown, readHeading: ReturnType<typeof headingSplitter>) {
   const fields = figureMeanings.filter((meaning) => !table.columns[meaning]);
   const meterReadings = (['start', 'end'] as const).filter((meaning) => !table.has(meaning) && !table.has('quantity'));
   const readMemberOrField = memberReader(known, table.report, fields);
   const readMember = memberReader(known, table.report);
-  const readHeading = headingSplitter(table, known);
   const { isOneMember } = getNameLists(known);
   /**
    * Returns one of four results:
@@ -37,7 +43,7 @@ export function settleUnknownColumns(table: Table, known: PastActionsKnown): Mem
    * - 'IGNORE' for a column that is not read
    * - undefined while the question about a participant's name is open
    */
-  function identifyColumn(index: number) {
+  return function identifyColumn(index: number) {
     // A heading such as "Paid by Alder" or "Share of Alder" has a `role`, and so is known to name a participant.
     const { name, role } = readHeading(index);
     // If the rows name the participants, one each (`member`) or all in one cell (`sharedBy`), no column is a share.
@@ -50,12 +56,27 @@ export function settleUnknownColumns(table: Table, known: PastActionsKnown): Mem
     const column = table.prefix + columnName(index);
     const options = [...fields, ...meterReadings, ...adjustments, 'IGNORE' as const];
     return table.report.ask(`UNUSED_FIGURES:${column}`, options, { column, text: table.headingOf(index) }) ?? 'IGNORE';
+  };
+}
+
+/** Asks about each unknown column, and gives it the field that the person names. Returns the participants' columns. */
+export function settleUnknownColumns(table: Table, known: PastActionsKnown): MemberColumn[] {
+  for (const index of table.chosen.keys()) if (isIgnoredParticipant(table, index, known)) table.assign(index, 'share');
+  const readHeading = headingSplitter(table, known);
+  const identifyColumn = columnIdentifier(table, known, readHeading);
+  function readMeasure(index: number): string {
+    const { measure, isMember } = readHeading(index);
+    const isDoubtful = namesOtherCurrency(measure, known.currency) || (measure && !isMember && table.chosen.has(index));
+    return isDoubtful && !holdsMeasure(table, table.headingOf(index)) ? '' : measure;
   }
   const memberColumns: MemberColumn[] = [];
+  const ignored: number[] = [];
   for (const index of table.columnsFor('share', 'outlay')) {
     const answer = identifyColumn(index);
-    if (typeof answer !== 'string') memberColumns.push({ index, measure: readHeading(index).measure, owner: answer });
+    if (typeof answer !== 'string') memberColumns.push({ index, measure: readMeasure(index), owner: answer });
     else if (answer !== 'IGNORE') table.assign(index, answer);
+    else if (readHeading(index).answer === 'IGNORE') ignored.push(index);
   }
+  ignoredByTable.set(table, ignored);
   return memberColumns;
 }
