@@ -10,6 +10,7 @@ import {
   rowKinds,
   type Head,
   type Line,
+  type Meaning,
   type PastActionsKnown,
   type RowKind,
   type Table,
@@ -46,7 +47,7 @@ function findProposedKind(table: Table, isMember = (_text: string) => false): Ki
     .filter((at) => report.isKnownLayout || !table.hasMostly(at, isMember));
   const otherColumns = report.isKnownLayout
     ? [...table.heading.cells.keys()]
-    : table.columnsFor(...difference(meanings, ['member', 'share', 'payer', 'sharedBy', 'outlay']));
+    : table.columnsFor(...difference<Meaning>(meanings, ['member', 'share', 'payer', 'sharedBy', 'outlay']));
   const indexes = [...outsideParties, ...difference(otherColumns, compact([headed.party, proposed.party]).flat())];
   const headings = table.heading.cells.filter((_, index) => indexes.includes(index));
   const kind = findLikelyKind(table, headings);

@@ -1,9 +1,8 @@
 // Finds and reads the rows that have a cost but no participant, such as "Freight, 20.00". The person says whether the
 // actions of that day share it. See shared-costs.ts for how they do.
-import { once } from 'es-toolkit';
 import { findStatedKind } from './action-kind';
 import type { FigureCells } from './figure-cells';
-import { addUp, isBlank, isZero, multiply } from './figures';
+import { addUp, hasMinus, isBlank, isZero, multiply } from './figures';
 import type { Line, RowFigures, Table } from './meanings';
 import { toSubject } from './subjects';
 import { saysNo } from './ticks';
@@ -17,10 +16,18 @@ function namelessTest(table: Table, entries: readonly Line[], firstLines: Readon
     const named = new Set(entries.filter((line) => !hasNoName(line)).map((line) => firstLines.get(line)));
     return (line: Line) => hasNoName(line) && !named.has(line);
   }
+  // An app with signs shows only zeros if a member paid for itself.
+  if (
+    table
+      .cells(...shares)
+      .map(String)
+      .some(hasMinus)
+  )
+    return (line: Line) => isEmpty(line, shares);
   if (shares.length > 0) return (line: Line) => shares.every((at) => saysNo(line.text(at)) || isZero(line.text(at)));
   // If many cells of names are empty, they stand for everybody. The question SHARED_BY settles that.
-  const areNamesUsual = once(() => table.cells('sharedBy').length * 2 > entries.length);
-  return (line: Line) => areNamesUsual() && isEmpty(line, table.columnsFor('sharedBy', 'payer', 'outlay'));
+  const areNamesUsual = table.cells('sharedBy').length * 2 > entries.length;
+  return (line: Line) => areNamesUsual && isEmpty(line, table.columnsFor('sharedBy', 'payer', 'outlay'));
 }
 
 /**
@@ -36,23 +43,23 @@ export function sharedCostAsker(
 ) {
   const { report } = table;
   const isNameless = namelessTest(table, entries, firstLines, shares);
-  const hasNameCells = table.has('sharedBy') && !table.has('member') && shares.length === 0;
+  const hasNameCells = !table.has('member') && shares.length === 0;
   // Other answers may already say what such a row is.
   const isSettled = (line: Line) =>
     ['NONE', 'SHARED_COST'].includes(findStatedKind(line) ?? '') ||
     report.given(`KIND_OF:${toSubject(line.text('title'))}`) === 'NONE' ||
     (hasNameCells && report.earlier('SHARED_BY'));
-  return (line: Line, first: Line): 'SHARED_COST' | undefined => {
+  return (line: Line, first: Line): boolean => {
     const at = (['amount', 'total', 'costs'] as const).find((meaning) => /[1-9]/.test(line.text(meaning)));
-    if (!at || !isNameless(line) || isSettled(first)) return undefined;
+    if (!at || !isNameless(line) || isSettled(first)) return false;
     const title = (first.text('title') || (table.constants['title'] ?? '')).slice(0, 60);
     const code = `SHARED_COST:${toSubject(title)}`;
-    if (!title || !report.mayAsk(code)) return undefined;
+    if (!title || !report.mayAsk(code)) return false;
     const options = ['BY_AMOUNT', ...(hasNameCells ? ['EQUALLY'] : []), 'LEAVE_OUT', 'CORRECT'];
     const answer = line.ask(code, options, at, undefined, { title });
     if (answer === 'LEAVE_OUT') throw line.skip('NO_PART');
     if (answer === 'CORRECT' && hasNameCells) throw line.refuse('NO_SHARES');
-    return answer === 'BY_AMOUNT' ? 'SHARED_COST' : undefined;
+    return answer === 'BY_AMOUNT';
   };
 }
 

@@ -37,7 +37,7 @@ function isTooLong(table: Table): boolean {
   return lines.length > pastActionLimits.rows || sumBy(memberColumns, countFigures) > pastActionLimits.figures;
 }
 
-/** Returns the functions that tell what a row is, and that read its figures and payers. */
+/** Returns the functions that read a row's figures and payers, skip a repayment, and ask about a shared cost. */
 function figuresReader(
   table: Table,
   known: PastActionsKnown,
@@ -68,16 +68,7 @@ function figuresReader(
     partCount += figures.parts.length;
     return payers.length > 0 ? { ...figures, payers } : figures;
   }
-  const askAboutCost = sharedCostAsker(table, entries, firstLines, indexes);
-  /** Returns the person's choice for a row. Without one, it skips a repayment. */
-  function classify(line: Line, first: Line) {
-    const choice = findChoice(line, first);
-    if (!choice && !isOpenDebt(first)) skipRepayment(line);
-    // An app shows only zeros if a member paid for itself.
-    const isOwnExpense = isSigned && indexes.some((index) => line.text(index));
-    return choice === 'SHARED_COST' || isOwnExpense ? choice : (askAboutCost(line, first) ?? choice);
-  }
-  return { classify, readFigures, cells };
+  return { skipRepayment, readFigures, cells, askAboutCost: sharedCostAsker(table, entries, firstLines, indexes) };
 }
 
 function classifyLines(table: Table) {
@@ -111,7 +102,13 @@ export function rowReader(table: Table, known: PastActionsKnown): (line: Line) =
   const readHead = headReader(table, lines, known);
   const usedEntries = [...entries].filter((line) => !isUnused(line, firstLines.get(line) ?? line, indexes));
   fillEmptyCells(usedEntries, firstLines);
-  const { classify, readFigures, cells } = figuresReader(table, known, [...entries], memberColumns, firstLines);
+  const { skipRepayment, askAboutCost, readFigures, cells } = figuresReader(
+    table,
+    known,
+    [...entries],
+    memberColumns,
+    firstLines,
+  );
   return (line) => {
     const first = firstLines.get(line) ?? line;
     const onlyInTotal = unstated.find((meaning) => /[1-9]/.test(line.text(meaning)));
@@ -122,10 +119,11 @@ export function rowReader(table: Table, known: PastActionsKnown): (line: Line) =
     const continuesHeadings = line === table.lines[0] && !line.text('title') && !/\p{N}/u.test(line.cells.join(''));
     if (continuesHeadings) throw line.refuse('SECOND_HEADINGS');
     if (incompleteLines.has(line)) throw line.skip('ACTION_LEFT_OUT');
-    const choice = classify(line, first);
-    const head = readHead(line, first, choice);
-    const isSharedCost = head ? head.isSharedCost : choice === 'SHARED_COST';
-    const figures = isSharedCost ? readSharedCost(line, cells) : readFigures(line);
+    const choice = findChoice(line, first);
+    if (!choice && !isOpenDebt(first)) skipRepayment(line);
+    const isSharedCost = choice === 'SHARED_COST' || askAboutCost(line, first);
+    const head = readHead(line, first, isSharedCost ? 'SHARED_COST' : choice);
+    const figures = isSharedCost || head?.isSharedCost ? readSharedCost(line, cells) : readFigures(line);
     const cancelledAt = line.cells.findIndex((cell) => saysCancelled.test(`${cell}`));
     if (cancelledAt >= 0) line.doubt('MAY_BE_CANCELLED', cancelledAt);
     if (!head) line.wait();

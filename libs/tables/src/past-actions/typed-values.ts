@@ -34,7 +34,8 @@ export function typedPriceReader(table: Table) {
   return (line: Line, row: RowFigures): RowFigures => {
     const hasAmount = [row.whole, ...row.parts].some(({ amount }) => amount);
     // An empty cell was filled before the members' own cells turned out to have amounts.
-    const isNeedless = columns.price && !line.text(columns.price[0]) && row.parts.some(({ amount }) => amount);
+    const isNeedless =
+      row.whole.price && columns.price && !line.text(columns.price[0]) && row.parts.some(({ amount }) => amount);
     if (isNeedless) return { ...row, whole: { ...row.whole, price: undefined } };
     if (!needsPrice || row.parts.length === 0 || hasAmount) return row;
     firstUnit ??= row.units[0];
