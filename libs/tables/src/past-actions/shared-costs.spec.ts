@@ -28,7 +28,11 @@ describe('A row with a cost and no participant', () => {
   });
 
   it('can be left out', async () => {
-    expect(await readCosts(withCarriage, { 'SHARED_COST:carriage': 'LEAVE_OUT' })).toContain('Rice 0/0');
+    expect(await readCosts(withCarriage, { 'SHARED_COST:carriage': 'LEAVE_OUT' })).toEqual([
+      'Rice 0/0',
+      'Tea 0/0',
+      'Soap 0/0',
+    ]);
   });
 
   it('is not asked about if the rows of its members follow', async () => {
