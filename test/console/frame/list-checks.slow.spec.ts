@@ -1,7 +1,7 @@
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
-import { confirmColumns, send, signIn, updatePreview } from '../driver';
+import { chooseMeaning, confirmColumns, readSavedRows, send, signIn, updatePreview } from '../driver';
 
 const list = 'Name;Dues;Fine;Paid\nPresser 0;120;15;20\nStranger;70;;\n;0;-;0\nTotal;195;15;20';
 
@@ -11,7 +11,7 @@ it('A preview asks about unused columns and wrong totals, and adds up what is le
   const village = await found(server, 'village', 2);
   const [page] = await signIn(server, village, [village.by.coordinator]);
   const readText = async (selector: string) => (await page.locator(selector).allInnerTexts()).join();
-  const expectDebt = async (amount: string) => expect(await readText('#rows-TAKEN')).toContain(amount);
+  const expectDebt = async (amount: string) => expect(await readSavedRows(page)).toContain(amount);
 
   async function upload(text: string) {
     await page.goto(`${server.url}/village/money/opening`);
@@ -38,8 +38,7 @@ it('A preview asks about unused columns and wrong totals, and adds up what is le
   });
 
   await step('a choice among the columns replaces the answer', async () => {
-    await page.getByText('Change the columns').click();
-    await page.locator('[name="field.charge.0"]').selectOption('none');
+    await chooseMeaning(page, 'C', 'Not used');
     await updatePreview(page);
     await expectDebt('100.00');
     await answer('UNUSED_FIGURES:C', 'charge');

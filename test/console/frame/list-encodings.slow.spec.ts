@@ -6,14 +6,14 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
-import { confirmColumns, send, signIn, updatePreview } from '../driver';
+import { confirmColumns, readSavedRows, send, signIn, updatePreview } from '../driver';
 
 test('A person chooses the encoding of an uploaded text file by looking at how its letters appear', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
   const [coordinator, treasurer] = await signIn(server, village, [village.by.coordinator, village.by.treasurer]);
-  const savedRows = (page = coordinator) => page.getByRole('table', { name: 'Rows as they will be saved' }).innerText();
+  const savedRows = (page = coordinator) => readSavedRows(page);
 
   async function bring(page: typeof coordinator, path: string, buffer: Buffer): Promise<void> {
     await page.goto(`${server.url}/village/${path}`);

@@ -1,11 +1,20 @@
 import { range } from 'es-toolkit';
+import { makeMemberReference } from '@jointly/domain';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { step } from '../../support/harness/story';
 import { found, type Village } from '../../support/scenes/village';
 import { flawsOf, hasBrowser, lookAt } from '../browser/browser';
 import { measurePage } from '../browser/measures';
-import { answerAsUsual, chooseMeaning, confirmColumns, editRow, send, signIn } from '../driver';
-import { unfoldPreview, updatePreview, type Page } from '../driver';
+import {
+  answerAsUsual,
+  chooseMeaning,
+  confirmColumns,
+  editRow,
+  send,
+  signIn,
+  updatePreview,
+  type Page,
+} from '../driver';
 
 let server: SpawnedServer;
 let village: Village;
@@ -37,7 +46,12 @@ const measureAt = (width: number) =>
 
 /** Lists whose headings mean nothing to Jointly. The last column has two texts. */
 const unknownLists = [
-  { path: 'members/import', meanings: ['Business name', 'Village or town'], row: 'Mill #;Ambo', result: /Mill 0.*Ambo/ },
+  {
+    path: 'members/import',
+    meanings: ['Business name', 'Village or town'],
+    row: 'Mill #;Ambo',
+    result: /Mill 0.*Ambo/,
+  },
   {
     path: 'money/opening',
     meanings: ['Member or supplier', 'Amount still open'],
@@ -140,7 +154,11 @@ test('The grid of a long and wide list has 20 rows, with a row of each group, an
   await page.locator('[name="answer.GROUP_BY"]').selectOption('EN');
   await updatePreview(page);
   const grid = page.getByRole('table', { name: 'Your file' });
-  expect((await grid.locator('thead label').allInnerTexts()).slice(0, 3)).toEqual(['EK: Date', 'EL: Text', 'EM: Amount']);
+  expect((await grid.locator('thead label').allInnerTexts()).slice(0, 3)).toEqual([
+    'EK: Date',
+    'EL: Text',
+    'EM: Amount',
+  ]);
   expect(await grid.locator('select').count()).toBe(144);
   expect((await readResults()).length).toBeLessThanOrEqual(20);
   expect(new Set((await grid.innerText()).match(/usual|sort \d+/g)).size).toBe(12);
@@ -158,9 +176,9 @@ test('A gap in the balance of a statement leaves one row to the person', async (
 });
 
 test('A statement of nine rows takes 250 words and 1,500 px, and is compared after its import', async () => {
-  const { enterprises } = await village.by.coordinator.ask('{ enterprises(first: 5) { nodes { paymentReference } } }');
+  const references = village.members.slice(0, 5).map(({ enterpriseId }) => makeMemberReference(enterpriseId));
   const payments: (readonly [string, number])[] = [
-    ...enterprises.nodes.map(({ paymentReference }: Record<string, string>) => [`Dues ${paymentReference}`, 40]),
+    ...references.map((reference) => [`Dues ${reference}`, 40] as const),
     ['Transfer from Presser 5', 45],
     ['North Mill invoice 17', -120],
     ['Account fee', -4],
@@ -197,12 +215,11 @@ test('Freight in a row of its own is shared, and a typed title fills only the ro
   await page.getByLabel('Purchase', { exact: true }).check();
   await page.locator('[name="answer.ALL:title"]').fill('Sundries');
   await updatePreview(page);
-  await page.locator('#questions [value=SHARED_COST]').check();
+  await page.locator('#questions [value=BY_AMOUNT]').check();
   await updatePreview(page);
   expect(await page.locator('#rows-ACTIONS').innerText()).toMatch(/Flour[^]*36\.00[^]*Oil[^]*12\.00[^]*Sundries/);
   await editRow(page, 3);
   await page.getByLabel('What row 3 is').selectOption('Sale');
   await updatePreview(page);
-  await unfoldPreview(page);
   expect(await page.locator('#rows-ACTIONS').innerText()).toMatch(/Oil\s+Sale/);
 });

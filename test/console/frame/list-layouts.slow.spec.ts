@@ -25,7 +25,9 @@ test('A person confirms the columns of an imported list once, and previews each 
 
   await step('asks beside the field which of two columns counts, and the rows wait', async () => {
     await bring('members/import', headings, 'North;Elm Dairy;0911223344;17;', 'South;Gorse Honey;0911223355;;');
-    expect(await text()).toMatch(/Zone name, Plot name\. Which one counts\?[^]*Rows that wait for your answer\s+2 rows/);
+    expect(await text()).toMatch(
+      /Zone name, Plot name\. Which one counts\?[^]*Rows that wait for your answer\s+2 rows/,
+    );
     expect(await text()).not.toMatch(/Rows to correct|Leave out/);
     expect(await flawsOf(page)).toEqual([]);
     await confirmColumns(page);
@@ -91,7 +93,7 @@ test('A person confirms the columns of an imported list once, and previews each 
     await confirmColumns(page);
     await send(page, 'Import price list');
     await bring('rounds/import', ...list);
-    expect(await text()).toContain('Unit is “crock” in all rows');
+    expect(await text()).toContain('Unit is “crock” where a row has none');
     expect([await saved(), await buttons('Import price list')]).toEqual([expect.stringContaining('crock'), 1]);
     await unit.fill('');
     await updatePreview(page);

@@ -3,7 +3,16 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
-import { answerAsUsual, chooseMeaning, confirmColumns, editRow, readSavedRows, send, signIn, updatePreview } from '../driver';
+import {
+  answerAsUsual,
+  chooseMeaning,
+  confirmColumns,
+  editRow,
+  readSavedRows,
+  send,
+  signIn,
+  updatePreview,
+} from '../driver';
 
 /** A workbook with old prices in its first sheet, and a hidden last row in its second. */
 function offer(...lines: string[]) {

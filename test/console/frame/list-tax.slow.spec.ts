@@ -2,7 +2,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
-import { signIn, updatePreview } from '../driver';
+import { readSavedRows, signIn, updatePreview } from '../driver';
 
 test('A person types the tax rate of a price list that has amounts of tax beside discounts', async () => {
   const server = await SpawnedServer.here();
@@ -21,6 +21,5 @@ test('A person types the tax rate of a price list that has amounts of tax beside
   await updatePreview(page);
   await page.locator('[name="answer.DISCOUNT"][value=TAKE_OFF]').check();
   await updatePreview(page);
-  const saved = await page.getByRole('table', { name: 'Rows as they will be saved' }).innerText();
-  expect(saved).toMatch(/Oil[^]*9\.00[^]*20%/);
+  expect(await readSavedRows(page)).toMatch(/Oil[^]*9\.00[^]*20%/);
 });

@@ -58,7 +58,7 @@ test('Importing a member list that names existing officers makes them the contac
 
   await step('gives the mandates to the officers, who keep their e-mail address or get the listed one', async () => {
     await paste(...rows);
-    expect(await page.getByText('only if you answer yes').count()).toBe(3);
+    expect(await page.locator('#rows-TAKEN').getByText('only if you answer yes').count()).toBe(3);
     await page.getByRole('link', { name: '3 open questions' }).waitFor();
     expect(await page.getByRole('button', { name: /^Import \d/ }).count()).toBe(0);
     for (const answer of await page.getByLabel('Yes, this is').all()) await answer.check();

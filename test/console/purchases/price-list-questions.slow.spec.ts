@@ -1,7 +1,16 @@
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
-import { answerAsUsual, chooseMeaning, confirmColumns, editRow, readSavedRows, send, signIn, updatePreview } from '../driver';
+import {
+  answerAsUsual,
+  chooseMeaning,
+  confirmColumns,
+  editRow,
+  readSavedRows,
+  send,
+  signIn,
+  updatePreview,
+} from '../driver';
 
 test('A coordinator answers the import’s questions about unusual rows of a price list', async () => {
   const server = await SpawnedServer.here();

@@ -61,7 +61,10 @@ test('Two officers enter last year from a spreadsheet', async () => {
     await preview([headings.replace('Presser 1', 'Preser 1'), ...rows]);
     await coordinator.getByLabel('What is in column I').selectOption('Presser 1');
     await updatePreview(coordinator);
-    await coordinator.locator('#rows-WRONG').getByText('The action that begins in this row can’t be recorded.').waitFor();
+    await coordinator
+      .locator('#rows-WRONG')
+      .getByText('The action that begins in this row can’t be recorded.')
+      .waitFor();
     await coordinator.getByText('May be the same as “Seed 3”').waitFor();
     expect(await flawsOf(coordinator)).toEqual([]);
     await coordinator.getByLabel('Leave out row 5').check();

@@ -116,7 +116,9 @@ export function repaymentSkipper(
     if (!clue) return;
     const code = `REPAYMENT:${toSubject(clue.text)}`;
     const values = { text: clue.text.slice(0, 60), title: line.text('title').slice(0, 60) };
-    if (!isFromApp && !table.report.mayAsk(code)) line.doubt(code, 'title', values);
+    // "Transfer" in a row for "All" only says how it was paid, so it does not stop a program.
+    const isWayOfPaying = involved.length === 1 && !clue.isMark && findMark(line, true)?.isMark;
+    if ((!isFromApp || isWayOfPaying) && !table.report.mayAsk(code)) line.doubt(code, 'title', values);
     else if (line.ask(code, ['YES', 'NO'], 'title', clue.isMark ? 'YES' : undefined, values) === 'YES')
       throw line.skip('NO_JOINT_ACTION', 'title', values);
   };

@@ -22,7 +22,16 @@ export const isAboutOneRow = (question: string): boolean => /^ROW(?:_IS)?:/.test
 
 /** These questions ask how a group of rows is read: its unit, its direction, its kind, or what its figures are. */
 const groupQuestions = [
-  'GROUP', 'PRICE_PER', 'PRICE_OF_PIECE', 'TAX_FIGURES', 'DISCOUNT_FIGURES', 'PLAIN_AMOUNTS', 'DIRECTION', 'KIND', 'KIND_OF'];
+  'GROUP',
+  'PRICE_PER',
+  'PRICE_OF_PIECE',
+  'TAX_FIGURES',
+  'DISCOUNT_FIGURES',
+  'PLAIN_AMOUNTS',
+  'DIRECTION',
+  'KIND',
+  'KIND_OF',
+];
 
 export const isAboutGroup = (question: string): boolean => groupQuestions.includes(withoutSubject(question));
 
@@ -47,11 +56,13 @@ const answersForOneList = [
   'SAME_TEXT ONE',
   'NAME_ONLY',
   'CATEGORIES HEADINGS',
-  'CURRENCY',
   'TWO_PRICES',
   'WITH_TAX NO',
   'PACK_IN_WORDS COUNT',
   'SLASH_IN_PRICE PER',
+  'SHARED_COST CORRECT',
+  'SHARED_COST LEAVE_OUT',
+  'SHARED_COST EQUALLY',
 ];
 
 /** Nor are the answers to these questions remembered, whatever their subject. */
@@ -79,6 +90,8 @@ const questionsForOneList = [
   'MEMBER_TWICE',
   'TICKED',
   'CASE_SIZE',
+  'CURRENCY',
+  'HEADING_MEASURE',
 ];
 
 /** Whether an answer also holds for the next list. */

@@ -159,7 +159,9 @@ function Result<Value>(props: Props<Value> & { readonly doubtfulCount: number })
       <Rows
         of={list}
         group={chooseGroup(props)}
-        isFolded={(showsFile(props) || Boolean(overview)) && !rows.some((row) => needsLook(row) || props.tellsMore?.(row))}
+        isFolded={
+          (showsFile(props) || Boolean(overview)) && !rows.some((row) => needsLook(row) || props.tellsMore?.(row))
+        }
         {...{ rows, columns, pageSize, needsNoChoice, rareSteps }}
       />
     </>

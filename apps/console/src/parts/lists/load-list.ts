@@ -121,7 +121,7 @@ async function readWithSettings<Meaning extends string, Value, Known, Summary>(
   { owner = '', book = null, needsNoConfirmation }: Options,
 ): Promise<LoadedList<Value, Summary> | string> {
   const memoryKey = { list: `${kind.name} ${owner}`.trim(), book };
-  const settingsInForm = readSaid(form, kind.several);
+  const settingsInForm = readSaid(form, kind);
   const earlierLists = (await query(rememberedDocument, memoryKey)).rememberedListChoices ?? [];
   // An answer that the person has emptied does not come back from an earlier list.
   const wasEmptied = (question: string) => settingsInForm[`answer.${question}`] === '';

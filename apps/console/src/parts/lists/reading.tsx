@@ -5,7 +5,7 @@ import { Card, FinishedStage, Notice, type TableColumns } from '../../components
 import { joinWithDots } from '../../texts/join';
 import { useVisit } from '../../visit';
 import { ConstantField, listConstants, useConstantNames } from './constants';
-import { remarkText, shorten } from './fields';
+import { remarkText, shorten, useFieldName } from './fields';
 import { fitsColumns, Grid } from './grid';
 import { GroupFields } from './groups';
 import type { LoadedList, TakenRow } from './load-list';
@@ -72,9 +72,11 @@ function UnusedColumns({ of: { notes, rows, columns } }: { readonly of: List }) 
 function Summary({ of: list }: { readonly of: List }) {
   const { t } = useVisit();
   const { said, source, remembered } = list;
-  const constants = Object.entries(useConstantNames(list)).map(([meaning, field]) =>
-    t('list.fromConstant', { field, constant: said[`answer.ALL:${meaning}`] ?? '' }),
-  );
+  const nameOf = useFieldName(list);
+  const constants = (list.kind.constants ?? []).map((meaning) => {
+    const constant = said[`answer.ALL:${meaning}`];
+    return constant && t('list.fromConstant', { field: nameOf(meaning), constant });
+  });
   const sheet = hasSeveralSheets(list) && t('list.source.fromSheet', { sheet: source?.sheet ?? '' });
   return joinWithDots(remembered && t('list.remembered'), sheet, ...constants, t('list.seeAndChange'));
 }

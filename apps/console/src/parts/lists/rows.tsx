@@ -78,7 +78,12 @@ export function PagedRows<PreviewRow>(props: Props<PreviewRow>) {
 }
 
 /** Shows the rows that need the person, and folds the others into one line. */
-function SummedUpTable<PreviewRow>({ rows, columns = {}, title, needsNoChoice }: Props<PreviewRow> & { title: string }) {
+function SummedUpTable<PreviewRow>({
+  rows,
+  columns = {},
+  title,
+  needsNoChoice,
+}: Props<PreviewRow> & { title: string }) {
   const { t, refused } = useVisit();
   const [quietRows, otherRows] = partition(rows, (row) => needsNoChoice?.(row) ?? false);
   const toTable = (shown: readonly PreviewRow[]) => (

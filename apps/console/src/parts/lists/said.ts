@@ -13,7 +13,14 @@
  * `was.cell.C6`. A field that differs from its twin is a change.
  */
 import { difference, mapValues, omitBy, partition } from 'es-toolkit';
-import { cellPattern, type ColumnChoice, type ListChoices, type ListColumn, type Question } from '@jointly/tables';
+import {
+  cellPattern,
+  type ColumnChoice,
+  type ListChoices,
+  type ListColumn,
+  type ListKind,
+  type Question,
+} from '@jointly/tables';
 import { parsedField, readText } from '../../forms/form-text';
 import { isAboutCategory, isAboutOneRow } from './answers';
 
@@ -163,21 +170,32 @@ function withoutPriceProposals(said: Said): Said {
   return omitBy(said, (_, name) => isProposal(name)) as Said;
 }
 
+/** Matches the answer to a question about one column, and captures the column's letters. */
+const answerAboutColumn = /^answer\.(?:UNUSED_[A-Z]+|MEMBER_COLUMN):([A-Z]{1,2})(?: |$)/;
+
+/** Returns the meaning that such an answer gives its column. A column with a member's figures is a "share". */
+function toMeaning(question: string, answer: string, meanings: readonly string[]): string {
+  if (answer === 'IGNORE') return 'none';
+  return question.includes('MEMBER_COLUMN') && !meanings.includes(answer) ? 'share' : answer;
+}
+
 /**
- * A column's meaning can be set in two places: in `column.C`, and in the answer to a question about an unused column,
- * such as `answer.UNUSED_FIGURES:C`. A changed answer changes the column. A changed column sets the answer to IGNORE.
+ * A column's meaning can be set in two places: in `column.C`, and in the answer to a question about that column, such as
+ * `answer.UNUSED_FIGURES:C`. A changed answer changes the column. A changed column replaces the answer.
  */
-function alignUnusedColumns(earlier: Said, said: Said, shownLayout: Said): Said {
+function alignAnsweredColumns(earlier: Said, said: Said, shownLayout: Said, meanings: readonly string[]): Said {
   const aligned = { ...said };
-  for (const [subject, answer] of listSettingsWithPrefix(said, 'answer.UNUSED_')) {
-    const question = `answer.UNUSED_${subject}`;
-    const column = `column.${subject.split(':')[1]}`;
-    const earlierAnswer = earlier[question];
-    if (!earlierAnswer) continue;
-    const isOnlyAnswerChanged = answer !== earlierAnswer && said[column] === earlierAnswer;
-    const isColumnChanged = shownLayout[column] === answer && said[column] !== answer;
-    if (isOnlyAnswerChanged) aligned[column] = answer === 'IGNORE' ? 'none' : answer;
-    else if (isColumnChanged) aligned[question] = 'IGNORE';
+  for (const [question, earlierAnswer] of Object.entries(earlier)) {
+    const letters = answerAboutColumn.exec(question)?.[1];
+    const answer = said[question];
+    if (!letters || !earlierAnswer || !answer) continue;
+    const column = `column.${letters}`;
+    const meaning = toMeaning(question, answer, meanings);
+    const isOnlyAnswerChanged =
+      answer !== earlierAnswer && said[column] === toMeaning(question, earlierAnswer, meanings);
+    const isColumnChanged = shownLayout[column] === meaning && said[column] !== meaning;
+    if (isOnlyAnswerChanged) aligned[column] = meaning;
+    else if (isColumnChanged) aligned[question] = said[column] === 'share' ? '' : 'IGNORE';
   }
   return aligned;
 }
@@ -186,7 +204,10 @@ function alignUnusedColumns(earlier: Said, said: Said, shownLayout: Said): Said 
  * Reads all settings of a form: the earlier ones, then the changed fields, and then those of the pressed button, `ask`.
  * If the person changes or confirms any column, the meanings of all shown columns become settings.
  */
-export function readSaid(form: FormData, meaningsWithSeveralColumns: readonly string[] = []): Said {
+export function readSaid(
+  form: FormData,
+  { meanings, several = [] }: Pick<ListKind<string, unknown, unknown>, 'meanings' | 'several'>,
+): Said {
   const earlier = readField(form, 'said');
   const buttonSettings = readField(form, 'ask');
   const changes = readChangedListFields(form);
@@ -198,7 +219,7 @@ export function readSaid(form: FormData, meaningsWithSeveralColumns: readonly st
   const isAboutColumns = columnChanges.length > 0 || confirmsColumns;
   // The button that confirms the columns empties `unconfirmed` again, since its settings come last.
   const columnSettings = isAboutColumns && {
-    ...applyColumnChanges(form, columnChanges, meaningsWithSeveralColumns),
+    ...applyColumnChanges(form, columnChanges, several),
     unconfirmed: 'true',
   };
   const said = {
@@ -208,7 +229,7 @@ export function readSaid(form: FormData, meaningsWithSeveralColumns: readonly st
     ...copyAsOwnAnswers(changes),
     ...buttonSettings,
   };
-  return alignUnusedColumns(earlier, said, isAboutColumns ? readField(form, 'layout') : {});
+  return alignAnsweredColumns(earlier, said, isAboutColumns ? readField(form, 'layout') : {}, meanings);
 }
 
 /** Turns the settings into the choices with which a list is read. Without chosen columns, remembered ones apply. */

@@ -8,6 +8,7 @@ import { ListPreview } from '../../../parts/lists/list-preview';
 import { choicesAsInput, type TakenRow } from '../../../parts/lists/load-list';
 import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { withHeader } from '../../../parts/page-content';
+import { nameRecordKind } from '../../../parts/records/listed';
 import { joinWithDots } from '../../../texts/join';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
 import { Actions, listOpenQuestions, mayRepeat, needsAnswer } from './actions';
@@ -16,7 +17,8 @@ import { loadPreview, type Preview } from './preview.query';
 const rowsOnPage = 10;
 
 /** The columns that show whose figures each row of the file has. */
-function rowColumns({ t, format }: MemberVisit, { members, currency }: Preview): TableColumns<TakenRow<ActionLine>> {
+function rowColumns(visit: MemberVisit, { members, currency }: Preview): TableColumns<TakenRow<ActionLine>> {
+  const { t, format } = visit;
   const names = format.namesById(members);
   const describeParts = ({ value: { parts, units, countsShares } }: TakenRow<ActionLine>) =>
     parts.flatMap(({ memberId, quantity, amount }) => {
@@ -31,7 +33,22 @@ function rowColumns({ t, format }: MemberVisit, { members, currency }: Preview):
     title: {
       label: t('list.meanings.pastActions.title'),
       value: ({ value }) => value.head.title,
-      note: ({ value }) => joinWithDots(format.dayAndYear(format.noonOf(value.head.day)), value.head.reference),
+      note: ({ value: { head } }) =>
+        joinWithDots(
+          head.isSharedCost ? t('list.answers.GROUP.SHARED_COST') : nameRecordKind(visit, head),
+          format.dayAndYear(format.noonOf(head.day)),
+          head.party,
+          head.reference,
+        ),
+    },
+    amount: {
+      label: t('common.amount'),
+      // A member's own row has its amount beside the member's name.
+      value: ({ value: { whole } }) => {
+        const amount = whole.amount ?? whole.total;
+        return amount && format.money(padToCurrencyDigits({ amount, currency }));
+      },
+      place: 'key',
     },
     members: { label: t('common.members'), value: (row) => joinWithDots(...describeParts(row)), place: 'full' },
   };
