@@ -97,8 +97,10 @@ test.each(unknownLists)('$path shows the file, and takes any column and group as
     await chooseMeaning(page, groupColumn, 'Not used');
     await updatePreview(page);
     await answerAsUsual(page);
-    for (const ignore of await page.locator('#questions [value=IGNORE]').all()) await ignore.check();
+    for (const option of await page.locator('#questions :is([value=IGNORE], [value=PAYER])').all())
+      await option.check();
     await updatePreview(page);
+    expect(await page.locator('#questions').allInnerTexts()).toEqual([]);
     expect((await readResults())[0]).toMatch(result);
   });
 
@@ -148,9 +150,9 @@ test('A column of yes and no tells the units of a price list, also in the next l
 test('The grid of a long and wide list has 20 rows, with a row of each group, and its used columns first', async () => {
   const unused = range(140).map((index) => `Zq${index}`);
   const rows = range(300).map(
-    (index) => `${unused.join(';')};2025-12-13;Payer ${index};-5.00;${index < 288 ? 'usual' : `sort ${index % 11}`}`,
+    (index) => `${';'.repeat(140)}2025-12-13;Payer ${index};-5.00;${index < 288 ? 'usual' : `sort ${index % 11}`}`,
   );
-  await bring('money/bank', `${unused.map((text) => `${text} x`).join(';')};Date;Text;Amount;Zq`, ...rows);
+  await bring('money/bank', `${unused.join(';')};Date;Text;Amount;Zq`, ...rows);
   await page.locator('[name="answer.GROUP_BY"]').selectOption('EN');
   await updatePreview(page);
   const grid = page.getByRole('table', { name: 'Your file' });

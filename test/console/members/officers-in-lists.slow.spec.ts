@@ -63,8 +63,8 @@ test('Importing a member list that names existing officers makes them the contac
     expect(await page.getByRole('button', { name: /^Import \d/ }).count()).toBe(0);
     for (const answer of await page.getByLabel('Yes, this is').all()) await answer.check();
     await update();
-    await page.getByText('This officer keeps the e-mail address hawi@example.org.').waitFor();
-    expect(await page.getByText('is an officer, and will act for this member').count()).toBe(4);
+    await page.locator('#rows-TAKEN').getByText('This officer keeps the e-mail address hawi@example.org.').waitFor();
+    expect(await page.locator('#rows-TAKEN').getByText('is an officer, and will act for this member').count()).toBe(4);
     await page.getByRole('link', { name: '4 rows to check' }).waitFor();
     await enter();
     await approveAll();

@@ -5,7 +5,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { flawsOf, lookAt, withScript } from '../browser/browser';
-import { choose, chooseMeaning, confirmColumns, editRow, send, signIn, updatePreview, type Page } from '../driver';
+import { choose, chooseMeaning, confirmColumns, editRow, send, signIn, type Page } from '../driver';
 
 test('A treasurer uploads a bank statement, previews its rows, and enters them as payments and expenses', async () => {
   const server = await SpawnedServer.here();
@@ -14,7 +14,6 @@ test('A treasurer uploads a bank statement, previews its rows, and enters them a
   const [treasurer, coordinator] = await signIn(server, village, [village.by.treasurer, village.by.coordinator]);
 
   const payments = (page: Page) => page.getByRole('table', { name: 'Rows as they will be saved' });
-  const update = (page = treasurer) => updatePreview(page);
 
   const bring = async (name: string, text: string | Buffer, page = treasurer): Promise<void> => {
     await page.goto(`${server.url}/village/money/bank`);
@@ -53,7 +52,7 @@ test('A treasurer uploads a bank statement, previews its rows, and enters them a
     const page = await withScript(treasurer);
     await bring('list.csv', 'Date,Text,Amount\n02/03/2026,PRESSER 1,+5.00', page);
     await page.getByLabel('The month').check();
-    await update(page);
+    await page.locator('.pinned button').click();
     await page.getByText('1 unknown').waitFor();
     expect(await payments(page).innerText()).toContain('3 Feb');
   });

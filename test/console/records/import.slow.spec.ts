@@ -87,7 +87,7 @@ test('Two officers enter last year from a spreadsheet', async () => {
     expect(await joined.innerText()).toMatch(/300\.00.*Presser 0\D+240\.00.*Presser 1\D+60\.00/s);
     await coordinator.getByText('Imported actions count as repaid').waitFor();
     await preview([...lines, 'April;Lids;Glassworks;A7;Presser 1;50;10;60']);
-    await coordinator.getByText('Goods of one invoice are joined if they have the same day').waitFor();
+    await coordinator.getByText('Goods of one invoice are joined if they have the same day').first().waitFor();
     await preview(lines);
     await coordinator.getByText('No action has a saving.').waitFor();
     expect(await flawsOf(coordinator)).toEqual([]);

@@ -76,11 +76,9 @@ export function useOptionLabels(
   { code, options, values }: Omit<Question, 'answer'>,
 ) {
   const { t } = useVisit();
-  const prefix = `list.answers.${withoutSubject(code)}`;
+  const question = withoutSubject(code);
   const findLabel = (option: string) =>
-    t.optional(`${prefix}.${option}`, values) ??
-    // A question about a word can take that word as its yes.
-    (option === values['text'] ? t.optional(`${prefix}.ITSELF`, values) : undefined) ??
+    t.optional(`list.answers.${question}.${option}`, values) ??
     t.optional(`list.meanings.${kind.name}.${option}`) ??
     `${values[`label.${option}`] ?? option}`;
   return Object.fromEntries(options.map((option) => [option, findLabel(option)]));

@@ -12,6 +12,7 @@ import { countEarlierExceptions, isAboutGroup, isLasting, chooseAnswersToRemembe
 import { collectMeaningsByHeading, mapColumnsToHeadings, proposeSettingsAfterMove } from './moved-columns';
 import {
   listColumnChanges,
+  listLastQuestions,
   readChangedListFields,
   toLayoutSettings,
   readSaid,
@@ -183,8 +184,7 @@ async function readWithSettings<Meaning extends string, Value, Known, Summary>(
 function findAnsweredQuestions(form: FormData, said: Said, currentQuestions: readonly Question[]): Question[] {
   const currentKinds = new Set(currentQuestions.map(({ code }) => withoutSubject(code)));
   const hasOtherColumns = listColumnChanges(readChangedListFields(form)).length > 0;
-  const lastQuestions = Object.values(parsedField(readText(form, 'questions') || '[]')) as Question[];
-  return lastQuestions.filter(({ code, values }) => {
+  return listLastQuestions(form).filter(({ code, values }) => {
     const hasAnswer = Boolean(said[`answer.${code}`]);
     if (!hasAnswer || isAboutGroup(code)) return false;
     const isAskedAnew = currentKinds.has(withoutSubject(code));

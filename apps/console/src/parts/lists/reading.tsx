@@ -11,6 +11,7 @@ import { GroupFields } from './groups';
 import type { LoadedList, TakenRow } from './load-list';
 import { isSourceOpen, listOpenMeanings } from './open-columns';
 import { listQuestionFields } from './questions';
+import { listLastQuestions, readField } from './said';
 import { SourceFields } from './source';
 
 type List = LoadedList<unknown>;
@@ -24,8 +25,8 @@ interface Props<Value> {
 }
 
 export function Reading<Value>({ of: list, resultColumns, isFolded }: Props<Value>) {
-  const { t, form } = useVisit();
-  const hasTypedValues = Object.keys(useConstantNames(list)).length > 0;
+  const { t } = useVisit();
+  const isOpen = useNeedsLook(list);
   if (list.columns.length + list.rows.length + list.questions.length === 0 && !hasSeveralSheets(list)) return null;
   const constants = difference(listConstants(list), listOpenMeanings(list));
   const content = (
@@ -48,14 +49,22 @@ export function Reading<Value>({ of: list, resultColumns, isFolded }: Props<Valu
         {content}
       </Card>
     );
-  // A mistyped value for all rows makes rows wrong, so its field is not folded away then.
-  const mayBeMistyped = hasTypedValues && list.rows.some(({ status }) => status === 'WRONG');
-  const isOpen = mayBeMistyped || `${form?.get('ask') as string}`.includes('page.GRID');
   return (
     <FinishedStage id="columns" title={t('list.reading')} outcome={<Summary of={list} />} isOpen={isOpen}>
       {content}
     </FinishedStage>
   );
+}
+
+/** Whether the folded card opens by itself: for a proposal that the last step brought up, or a value that may be mistyped. */
+function useNeedsLook(list: List): boolean {
+  const { form = new FormData() } = useVisit();
+  const hasTypedValues = Object.keys(useConstantNames(list)).length > 0;
+  const mayBeMistyped = hasTypedValues && list.rows.some(({ status }) => status === 'WRONG');
+  const shownCodes = listLastQuestions(form).map(({ code }) => code);
+  const hasNewProposal =
+    form.has('questions') && list.questions.some(({ code, answer }) => answer && !shownCodes.includes(code));
+  return mayBeMistyped || hasNewProposal || 'page.GRID' in readField(form, 'ask');
 }
 
 const hasSeveralSheets = ({ source }: List): boolean => (source?.sheets.length ?? 0) > 1;

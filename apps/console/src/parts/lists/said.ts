@@ -35,6 +35,10 @@ const longestAnswer = 30;
 /** Reads a field that holds settings as JSON. */
 export const readField = (form: FormData, name: string): Said => parsedField(readText(form, name) || '{}') as Said;
 
+/** Lists the questions that the last preview showed. */
+export const listLastQuestions = (form: FormData) =>
+  Object.values(parsedField(readText(form, 'questions') || '[]')) as Question[];
+
 /** Whether a text names a column of a spreadsheet, such as "C" or "AB". */
 const isColumn = (text: string): boolean => /^[A-Z]{1,2}$/.test(text);
 
