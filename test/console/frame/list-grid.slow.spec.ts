@@ -166,6 +166,13 @@ test('The grid of a long and wide list has 20 rows, with a row of each group, an
   expect(new Set((await grid.innerText()).match(/usual|sort \d+/g)).size).toBe(12);
 });
 
+test('One button ignores the many unused columns of a statement, except one that the person has explained', async () => {
+  await bring('money/bank', 'Date;Text;Amount;Zq1;Zq2;Zq3;Zq4', '2025-12-13;Rent;-9.00;0.25;1.50;2.75;3.10');
+  await page.locator('[name="answer.UNUSED_FIGURES:D"][value=fee]').check();
+  await page.getByRole('button', { name: 'Ignore the 4 columns' }).click();
+  expect(await page.locator('#questions').innerText()).toMatch(/^Open questions 1[^]*0\.25 under “Zq1”/);
+});
+
 test('A gap in the balance of a statement leaves one row to the person', async () => {
   const rows = ['Opening balance;;50.00', 'Dues;30.00;80.00', 'Rent;20.00;55.00', 'Stamps;5.00;50.00'];
   await bring('money/bank', 'Day;Details;Amount;Balance', ...rows.map((row, index) => `2025-12-1${index};${row}`));

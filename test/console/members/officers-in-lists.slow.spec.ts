@@ -1,7 +1,7 @@
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { evidence, found, giveRole } from '../../support/scenes/village';
-import { confirmColumns, paper, signIn, updatePreview } from '../driver';
+import { confirmColumns, editRow, paper, signIn, updatePreview } from '../driver';
 
 test('Importing a member list that names existing officers makes them the contact persons of their firms', async () => {
   const server = await SpawnedServer.here();
@@ -24,7 +24,7 @@ test('Importing a member list that names existing officers makes them the contac
     await page.getByRole('button', { name: /^Import \d/ }).click();
   }
   async function correct(cell: string, text: string): Promise<void> {
-    await page.getByText(`Edit row ${cell.slice(1)}`).click();
+    await editRow(page, Number(cell.slice(1)));
     await page.getByLabel(`Cell ${cell}`).fill(text);
     await update();
   }

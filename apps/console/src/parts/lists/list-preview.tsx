@@ -78,7 +78,7 @@ export function ListPreview<Value>(props: Props<Value>) {
       {/* The Enter key presses the first button of a form. It must neither confirm the columns nor import the list. */}
       <button class="hide" name="ask" value="{}" formNoValidate tabIndex={-1} aria-hidden="true" />
       <Faults of={list} />
-      <OpenQuestions fields={openFields} />
+      <OpenQuestions of={list} fields={openFields} />
       {encoding && !isAsked(list, 'ENCODING') && (
         <Card>
           <EncodingChoice {...encoding} rows={rows} />

@@ -205,7 +205,7 @@ function alignAnsweredColumns(earlier: Said, said: Said, shownLayout: Said, mean
 }
 
 /**
- * Reads all settings of a form: the earlier ones, then the changed fields, and then those of the pressed button, `ask`.
+ * Reads all settings of a form: the earlier ones, then those of the pressed button, `ask`, and then the changed fields.
  * If the person changes or confirms any column, the meanings of all shown columns become settings.
  */
 export function readSaid(
@@ -221,7 +221,7 @@ export function readSaid(
   const otherChanges = Object.entries(changes).filter(([name]) => !/^(?:column|field)\./.test(name));
   const confirmsColumns = 'unconfirmed' in buttonSettings;
   const isAboutColumns = columnChanges.length > 0 || confirmsColumns;
-  // The button that confirms the columns empties `unconfirmed` again, since its settings come last.
+  // The button that confirms the columns empties `unconfirmed` again, since its settings come later.
   const columnSettings = isAboutColumns && {
     ...applyColumnChanges(form, columnChanges, several),
     unconfirmed: 'true',
@@ -229,9 +229,9 @@ export function readSaid(
   const said = {
     ...(columnChanges.length > 0 ? withoutPriceProposals(earlier) : earlier),
     ...columnSettings,
+    ...buttonSettings,
     ...Object.fromEntries(otherChanges),
     ...copyAsOwnAnswers(changes),
-    ...buttonSettings,
   };
   return alignAnsweredColumns(earlier, said, isAboutColumns ? readField(form, 'layout') : {}, meanings);
 }
