@@ -67,6 +67,28 @@ it('Groups of rows give the directions that nothing else shows', async () => {
   expect(asked).not.toHaveProperty('PLAIN_AMOUNTS');
 });
 
+it('A row whose sign contradicts the remembered direction of its group is in doubt', async () => {
+  const list = listOf('Amount,Flag', 'Elm,5,aa', 'Returned,-5,aa', 'Shop,-7,bb', 'Refund,2,bb');
+  const earlier = { GROUP_BY: 'D', 'GROUP:D:aa': 'IN', 'GROUP:D:bb': 'OUT' };
+  const { results } = await read(list, {}, { columns: [{ column: 'D', meaning: 'none' }] }, earlier);
+  expect(results).toEqual(['5', '5 DIRECTION', '-7', '-2 DIRECTION']);
+});
+
+it.each([
+  ['-5', {}],
+  ['5', { 'ROW_IS:4': 'OUT' }],
+])('A row of %s that was typed twice, with its balance, is in doubt', async (amount, said) => {
+  const list = listOf('Amount,Balance', 'Opening balance,,50', `Fee,${amount},45`, `Fee,${amount},45`, 'Elm,9,54');
+  expect((await read(list, said)).results).toEqual(['0 NO_PAYMENT', '-5', '-5 BALANCE', '9']);
+});
+
+it('A new text in the remembered column of the groups is asked about', async () => {
+  const earlier = { GROUP_BY: 'D', 'GROUP:D:aa': 'LEAVE_OUT' };
+  const choices = { columns: [{ column: 'D', meaning: 'none' }] };
+  const { asked } = await read(listOf('Amount,Flag', 'Elm,-5,aa', 'Oak,-7,cc'), {}, choices, earlier);
+  expect(asked).toEqual({ GROUP_BY: 'D', 'GROUP:D:aa': 'LEAVE_OUT', 'GROUP:D:cc': 'open' });
+});
+
 describe('Each text in the column of directions', () => {
   const columns = [{ column: 'D', meaning: 'side' }];
   const unknown = listOf('Amount,Suund', 'Elm,5,sisse', 'Oak,7,pois', 'Ash,9,tasu');

@@ -62,7 +62,7 @@ const unknownLists = [
     path: 'rounds/import',
     meanings: ['Name', 'Unit', 'Price', 'Tax rate'],
     row: 'Jam #;jar;1#.50;7%',
-    result: /Jam 0.*jar.*10\.50.*7%/,
+    result: /Jam 0.*10\.50 per jar.*7%/,
   },
   {
     path: 'money/bank',
@@ -182,6 +182,16 @@ test('A gap in the balance of a statement leaves one row to the person', async (
   await page.getByLabel('Direction in row 4').selectOption('Paid out');
   await updatePreview(page);
   expect((await page.locator('#rows-TAKEN td.num').allInnerTexts()).sort()).toEqual(['30.00', '−20.00', '−5.00']);
+
+  await step('a choice in a row outlasts the comparison with a typed balance', async () => {
+    const category = page.getByRole('row').filter({ hasText: 'Stamps' }).getByLabel('Or record as');
+    await category.selectOption('Other expenses');
+    await page.getByRole('button', { name: 'Compare with the cash book' }).click();
+    await page.getByLabel('Closing balance').fill('50');
+    await page.getByRole('button', { name: 'Compare', exact: true }).click();
+    await page.getByText('differ by 50.00').waitFor();
+    expect(await category.inputValue()).not.toBe('');
+  });
 });
 
 test('A statement of nine rows takes 250 words and 1,500 px, and is compared after its import', async () => {
@@ -227,6 +237,12 @@ test('Freight in a row of its own is shared, and a typed title fills only the ro
   await page.locator('#questions [value=BY_AMOUNT]').check();
   await updatePreview(page);
   expect(await page.locator('#rows-ACTIONS').innerText()).toMatch(/Flour[^]*36\.00[^]*Oil[^]*12\.00[^]*Sundries/);
+  await page.getByRole('button', { name: 'Send 3 actions' }).click();
+
+  await bring('recorded/import', 'Date;Item;Member;Amount', ...rows.map((row) => row.replace('10.00', '50.00')));
+  await page.getByLabel('Purchase', { exact: true }).check();
+  await updatePreview(page);
+  await page.getByText('or the parts will not add up to the cost').waitFor();
   await editRow(page, 3);
   await page.getByLabel('What row 3 is').selectOption('Sale');
   await updatePreview(page);

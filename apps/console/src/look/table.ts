@@ -39,7 +39,10 @@ thead .num { white-space: normal }
 .file-grid :is(th, td) { padding: .25rem .5rem 0; border: 0; white-space: nowrap }
 .file-grid thead { background: var(--tint) }
 .file-grid thead th { padding-block-end: .5rem; vertical-align: bottom }
-.file-grid .field { min-inline-size: 8.5rem; max-inline-size: 14rem; white-space: normal; word-break: break-word }
+.file-grid .field { inline-size: 9.5rem; white-space: normal; word-break: break-word }
+.file-grid select { padding-inline-start: .375rem; color: var(--ink); font-size: .8125rem }
+.file-grid .unused select { color: inherit }
+.list-preview .stage > summary > h2 { max-inline-size: 60% }
 .file-grid tbody { border-block-start: 1px solid var(--line) }
 .file-grid tr > th:first-child { position: sticky; z-index: 1; inset-inline-start: 0; inline-size: 2.75rem; background: var(--tint); color: var(--soft) }
 .file-grid tbody th { vertical-align: top }
@@ -47,7 +50,7 @@ thead .num { white-space: normal }
 .file-grid .becomes td { padding-block: 0 .25rem; color: var(--good); font-size: .8125rem }
 .becomes p:not([class])::before { content: "→ " }
 .becomes span + span::before { content: "· " }
-.becomes em { color: var(--wait); font-style: normal }
+.becomes em { display: block; color: var(--wait); font-style: normal }
 .file-grid .unused { color: var(--soft) }
 .row-groups { display: grid; gap: .5rem }
 .row-groups .field { grid-template-columns: repeat(auto-fit, minmax(min(16rem, 100%), 1fr)); align-items: center; gap: .25rem 1rem; max-inline-size: 50rem; word-break: break-word }
@@ -134,6 +137,8 @@ thead .num { white-space: normal }
   .table .date { inline-size: 1px; color: var(--soft); white-space: nowrap }
   .table .num :is(button, .btn) { min-block-size: 2rem; font-size: .8125rem; white-space: nowrap }
   [dir=rtl] .table .num { text-align: start }
+  .otherwise > input { min-inline-size: 9.5rem }
+  .otherwise > select { min-inline-size: 15rem }
   label.search { flex: 0 1 17rem }
   .toolbar select { flex: none }
   .toolbar .end { margin-inline-start: auto }

@@ -1,6 +1,6 @@
 // Follows the running balance in a bank's list. The balance shows which rows
 // don't add up, and what the account held at the end. Amounts are in minor units.
-import { sumBy } from 'es-toolkit';
+import { countBy, sumBy } from 'es-toolkit';
 
 export type Sign = 1 | -1;
 
@@ -58,19 +58,27 @@ export function splitAtBalances<Line extends Step>(steps: readonly Line[]): Stre
   return stretches;
 }
 
+/** Each balance is the start of one stretch only, so the copy of a row that was typed twice follows from none. */
+function findUnconnected<Line extends Step>(stretches: readonly Stretch<Line>[]): Stretch<Line>[] {
+  const unusedBalances = countBy(stretches, ({ to }) => to);
+  return stretches.filter(({ steps, to }) => {
+    const change = sumChanges(steps);
+    // A stretch with an unreadable amount, or without any, is no break.
+    if (!change) return false;
+    const count = unusedBalances[to - change] ?? 0;
+    unusedBalances[to - change] = count - 1;
+    return count <= 0;
+  });
+}
+
 /**
  * Finds the steps whose balance does not follow from any other balance in the list. That other balance need not be
  * the previous one, since banks list the payments of one day in any order.
  */
 export function findBreaks<Line extends Step>(steps: readonly Line[]): Line[] {
-  // NaN is included, so that a stretch with an unreadable amount is no break.
-  const balances = new Set<number | undefined>([NaN, ...steps.map(({ balance }) => balance)]);
   const breaksByOrder = listPossibleOrders(steps).map((ordered) => {
     const stretches = splitAtBalances(ordered);
-    const unconnectedStretches = stretches.filter((stretch) => {
-      const impliedBalanceBefore = stretch.to - sumChanges(stretch.steps);
-      return !balances.has(impliedBalanceBefore);
-    });
+    const unconnectedStretches = findUnconnected(stretches);
     // Without an opening balance, the first payment has no balance to follow from. That is no break.
     const lacksOpeningBalance = Boolean(sumChanges(stretches[0]?.steps ?? []));
     const brokenStretches = lacksOpeningBalance ? unconnectedStretches.slice(1) : unconnectedStretches;

@@ -5,17 +5,13 @@ import type { Direction } from '../list';
 import { signs } from './balance';
 import { findSigns } from './balance-signs';
 import type { Entry, Payment } from './entry';
-import type { BankLine, BankTable } from './meanings';
+import type { BankTable } from './meanings';
 import { directionInCell } from './sides';
 
 export const directions = ['IN', 'OUT'] as const;
 
 export const toDirection = (answer: string | undefined): Direction | undefined =>
   directions.find((direction) => direction === answer);
-
-/** Whether the direction was chosen for this very row, and not for its group. */
-export const hasOwnChoice = ({ table, place }: BankLine): boolean =>
-  toDirection(table.report.answerTo(`ROW_IS:${place}`)) !== undefined;
 
 /** Whether nothing shows which way the amounts went, and the person is not asked about a column that may show it. */
 export function lacksDirections(table: BankTable): boolean {
@@ -26,12 +22,17 @@ export function lacksDirections(table: BankTable): boolean {
   return figures.length > 0 && !hasTellingColumn && !mayGetOne && !hasSigns;
 }
 
-export function setChosenSigns(payments: readonly Payment[]): void {
+/** The choice for a group may come from an earlier statement, so a row whose sign contradicts it is in doubt. */
+export function setChosenSigns(payments: readonly Payment[], isSigned: boolean): void {
   for (const payment of payments) {
     const direction = toDirection(payment.line.choice);
     if (!direction) continue;
     payment.sign = signs[direction];
     payment.doubts = without(payment.doubts, 'DIRECTION');
+    const { minor, column } = payment.written;
+    const isWrittenOut = minor < 0 || column === 'out';
+    const contradictsSign = (isSigned || minor < 0) && isWrittenOut !== (direction === 'OUT');
+    if (contradictsSign && !payment.line.hasOwnChoice) payment.doubts.push('DIRECTION');
   }
 }
 

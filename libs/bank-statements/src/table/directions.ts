@@ -33,7 +33,7 @@ export function setWrittenSigns(payments: readonly Payment[], table: BankTable, 
   return isSigned;
 }
 
-/** In a signed list, the sign outweighs a usual word. It does not outweigh what the person said about a word. */
+/** In a signed list, the sign outweighs a word, unless the person has turned a usual word round. */
 function setSignByMark(payment: Payment, mark: Direction | undefined, isSigned: boolean): void {
   const writtenSign = hasMinus(payment) ? -1 : 1;
   if (!mark) {
@@ -41,11 +41,10 @@ function setSignByMark(payment: Payment, mark: Direction | undefined, isSigned: 
     return;
   }
   const usualMark = readUsualWord(payment.line.text('side'));
-  const isAnswered = mark !== usualMark && answerToMark(payment.line) === mark;
-  payment.sign = isSigned && !isAnswered ? writtenSign : signs[mark];
+  const isOverruled = usualMark !== undefined && mark !== usualMark && answerToMark(payment.line) === mark;
+  payment.sign = isSigned && !isOverruled ? writtenSign : signs[mark];
   // In a list without signs, a minus beside "DR" may take the payment back.
   const isContradicted = isSigned ? writtenSign !== signs[mark] : hasMinus(payment);
-  const isOverruled = isAnswered && usualMark !== undefined;
   if (isContradicted && !isOverruled) payment.doubts.push('DIRECTION');
 }
 

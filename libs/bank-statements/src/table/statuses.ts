@@ -1,7 +1,6 @@
 // Finds out from a payment's status whether the bank has booked it. A known word only proposes the answer.
 import type { Books } from '../list';
 import { isCompleted, isNotCompleted } from './beside-bookings';
-import { hasOwnChoice } from './choices';
 import type { BankLine } from './meanings';
 
 /** Nothing is asked after so many known or unknown texts, nor about a long one. Such a column holds no statuses. */
@@ -17,7 +16,7 @@ function readUsualStatus(text: string) {
 export function readStatus(line: BankLine, day: string | undefined, { isPreview }: Books) {
   const { report } = line.table;
   const text = line.text('status');
-  if (text === '' || hasOwnChoice(line)) return 'BOOKED';
+  if (text === '' || line.hasOwnChoice) return 'BOOKED';
   const code = `STATUS:${text}`;
   const usual = readUsualStatus(text);
   const isGiven = report.given(code) !== undefined;

@@ -8,7 +8,7 @@ import type { Booking, Books, ClosingBalance } from '../list';
 import { readOtherReferences } from '../other-references';
 import { findBreaks, findLastBalance } from './balance';
 import { findSigns } from './balance-signs';
-import { findContradictedChoices, hasOwnChoice, setChosenSigns } from './choices';
+import { findContradictedChoices, setChosenSigns } from './choices';
 import { findAccountCurrencies, findCurrency, isMoney } from './currency';
 import { setOtherSigns, setWrittenSigns } from './directions';
 import { isPayment, type Entry } from './entry';
@@ -26,7 +26,7 @@ export function bookingReader(table: BankTable, books: Books): (line: BankLine) 
   const lines = sortBy([...table.lines, ...table.leftOut], ['row']);
   const format = findFormat(table, lines, books);
   const linesWithoutPayment = askWhichAreNoPayments(table);
-  const entries = lines.map((line) => toEntry(line, format, linesWithoutPayment.has(line) && !hasOwnChoice(line)));
+  const entries = lines.map((line) => toEntry(line, format, linesWithoutPayment.has(line) && !line.hasOwnChoice));
   const byCurrency = groupBy(joinTexts(entries), ({ currency }) => currency);
   settleSignsAndFees(table, [...byCurrency.values()], books);
   if (!table.has('balance')) doubtTotals(entries.filter(isPayment));
@@ -98,7 +98,7 @@ function toEntry(line: BankLine, format: TableFormat, isNoPayment: boolean): Ent
     currency: written.currency ?? currency,
     sign: undefined,
     amount: Math.abs(minor),
-    doubts: soundsLikeNoPayment && !hasOwnChoice(line) ? ['MAY_BE_TOTAL'] : [],
+    doubts: soundsLikeNoPayment && !line.hasOwnChoice ? ['MAY_BE_TOTAL'] : [],
   };
 }
 
@@ -130,7 +130,7 @@ function settleSignsAndFees(table: BankTable, entriesByCurrency: readonly (reado
   const isSigned = setWrittenSigns(payments, table, books.isPreview);
   const showsNoDirection = !payments.some(hasSign) && entries.every(({ balance }) => balance === undefined);
   if (isSigned || showsNoDirection) askAboutPlainAmounts(entries, table, books.isPreview);
-  setChosenSigns(payments);
+  setChosenSigns(payments, isSigned);
   setFees(table, entriesByCurrency, books);
   const unsignedPayments = payments.filter(({ sign }) => !sign);
   const staySigned = entriesByCurrency.map((ofCurrency) => setOtherSigns(ofCurrency, isSigned)).every(Boolean);

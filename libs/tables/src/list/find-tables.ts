@@ -84,9 +84,9 @@ function hasHeadingsBesideFigure(rows: Rows, index: number, matchCell: MatchCell
   const cells = rows[index] ?? [];
   const below = rows.slice(index + 1, index + 10).find((row) => countFilled(row) > 1);
   if (!below || cells.every((cell, column) => hasDigit(cell) === hasDigit(below[column]))) return false;
-  // Matching is slow, so the search ends at the second figure.
-  const figures = cells.values().filter((cell) => hasDigit(cell) && (isNumberOrDay(cell) || !matchCell(cell)));
-  return figures.drop(1).next().done === true && countExactMeanings(cells.map(matchCell)) >= 3;
+  // Matching is slow, so only the first and the last figure are looked for.
+  const isFigure = (cell: Cell) => hasDigit(cell) && (isNumberOrDay(cell) || !matchCell(cell));
+  return cells.findIndex(isFigure) === cells.findLastIndex(isFigure) && countExactMeanings(cells.map(matchCell)) >= 3;
 }
 
 /**

@@ -3,7 +3,7 @@
 // - `GROUP_BY` names the column whose texts form the groups, such as "D", or is NONE.
 // - `GROUP:D:true` has the choice for one group.
 // - `ROW_IS:6` has the choice for row 6 alone.
-import { partition, range, uniq } from 'es-toolkit';
+import { partition, range, union } from 'es-toolkit';
 import { columnIndex, columnName } from '../choices';
 import { listUsedColumns } from './columns';
 import type { ListKind } from './kind';
@@ -16,7 +16,7 @@ type Kind<Meaning extends string> = Pick<ListKind<Meaning, unknown, unknown>, 'm
 const mostGroups = 12;
 /** An unused column with this few texts, such as yes and no, may be there to tell rows apart. */
 const mostTellingGroups = 3;
-/** A later list can have more texts in a remembered column. Beyond this many, the column forms no groups. */
+/** A later list can have more texts in a remembered column. Beyond this many, the person has to choose again. */
 const mostAskedGroups = 100;
 const mostColumns = 200;
 
@@ -61,16 +61,15 @@ function chooseGroupColumn<Meaning extends string>(kind: Kind<Meaning>, table: L
   const mayBeTold = !report.isUnattended && !report.isKnownLayout && kind.groups?.isUnclear(table);
   const tellingColumns = mayBeTold ? listTellingColumns(kind, table) : [];
   if (!given && tellingColumns.length === 0) return undefined;
-  const options = [...listGroupColumns(table), ...tellingColumns].map(columnName);
-  const text = tellingColumns.map((column) => table.headingOf(column) || columnName(column)).join(', ');
-  const givenColumn = given && /^[A-Z]{1,2}$/.test(given) ? [given] : [];
-  const answer = report.ask('GROUP_BY', uniq(['NONE', ...options, ...givenColumn]), { text: text.slice(0, 300) });
-  if (!answer || answer === 'NONE') return undefined;
-  const column = columnIndex(answer);
-  return countGroups(table, column, mostAskedGroups) <= mostAskedGroups ? column : undefined;
+  const givenColumns = given && /^[A-Z]{1,2}$/.test(given) ? [columnIndex(given)] : [];
+  const fitting = givenColumns.filter((column) => countGroups(table, column, mostAskedGroups) <= mostAskedGroups);
+  const options = union(listGroupColumns(table), fitting).map(columnName);
+  const headings = union(tellingColumns, givenColumns).map((column) => table.headingOf(column) || columnName(column));
+  const answer = report.ask('GROUP_BY', ['NONE', ...options], { text: headings.join(', ').slice(0, 300) });
+  return answer && answer !== 'NONE' ? columnIndex(answer) : undefined;
 }
 
-/** Asks how the group of a line is read. Nothing is proposed if the list itself leaves that unclear. */
+/** Asks how the group of a line is read. Nothing is proposed if that is unclear. */
 function askAboutGroup(line: ListLine<string>, column: number, options: readonly string[], isUnclear: boolean) {
   const { table } = line;
   const code = `GROUP:${columnName(column)}:${toGroupKey(line, column)}`;
@@ -78,6 +77,13 @@ function askAboutGroup(line: ListLine<string>, column: number, options: readonly
   const values = { row: line.place, heading, text: line.text(column).slice(0, 60) };
   line.asked.add(code);
   return table.report.ask(code, [...options, 'AS_READ', 'LEAVE_OUT'], values, isUnclear ? undefined : 'AS_READ');
+}
+
+function readOwnChoice({ table: { report }, place }: ListLine<string>, options: readonly string[]) {
+  const code = `ROW_IS:${place}`;
+  const answer = report.answerTo(code);
+  if (answer && !options.includes(answer)) report.askAgain(code, options, { row: place });
+  return options.find((option) => option === answer);
 }
 
 /**
@@ -92,11 +98,16 @@ export function applyGroupChoices<Meaning extends string>(
 ): void {
   const options = kind.groups?.options ?? [];
   const column = isLikeMain ? chooseGroupColumn(kind, table) : undefined;
-  const isUnclear = column !== undefined && Boolean(kind.groups?.isUnclear(table));
+  // If the last list was grouped too, a text without an answer is a new one.
+  const isUnclear =
+    column !== undefined &&
+    Boolean(table.report.earlier('GROUP_BY') === columnName(column) || kind.groups?.isUnclear(table));
   const [leftOut, lines] = partition(table.lines, (line) => {
-    const isGrouped = column !== undefined && !line.isTotal;
+    const isGrouped = column !== undefined && !line.isTotal && !kind.groups?.isHeading?.(line);
     const ofGroup = isGrouped ? askAboutGroup(line, column, options, isUnclear) : 'AS_READ';
-    const answer = table.report.answerTo(`ROW_IS:${line.place}`) ?? ofGroup;
+    const ownChoice = readOwnChoice(line, options);
+    const answer = ownChoice ?? ofGroup;
+    line.hasOwnChoice = ownChoice !== undefined;
     line.choice = options.find((option) => option === answer);
     table.hasOpenGroup ||= answer === undefined;
     return answer === 'LEAVE_OUT';

@@ -48,7 +48,11 @@ export interface ListKind<Meaning extends string, Value, Known, Summary = undefi
     readonly options: readonly string[];
     /** Whether no column says which option holds for a row, as in a price list without units. */
     isUnclear(table: ListTable<Meaning>): boolean;
+    /** Whether a line says something about the lines below it, and so belongs to no group. */
+    isHeading?(line: ListLine<Meaning>): boolean;
   };
+  /** Whether the next list has the same rows again, as a price list has. The choices for single rows are missed then. */
+  readonly repeatsRows?: boolean;
   /** Whether the tables of all sheets are read. Otherwise the other sheets are only named. */
   readonly readsAllSheets?: boolean;
   /** Reads a text that is no table. Undefined if it is none of the kind's own formats. */

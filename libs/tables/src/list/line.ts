@@ -20,6 +20,8 @@ export class ListLine<Meaning extends string, Value = unknown> {
   remarks: Remark[] = [];
   /** How the person wants this row or its group to be read: one of `ListKind.groups.options`. It outweighs the cells. */
   choice: string | undefined;
+  /** Whether that choice was made for this very row, and not for its group. */
+  hasOwnChoice = false;
   /** The codes of the questions on whose answers the reading of this line depends. */
   readonly asked = new Set<string>();
   /**

@@ -67,16 +67,23 @@ export function isKindUnclear(table: Table): boolean {
   return !table.has('kind') && !isFromApp && !table.report.given(toQuestionCode(table)) && !findProposedKind(table);
 }
 
-/** Returns what the person said that a row is. A row that leaves its title to the action's first row follows that one. */
+/**
+ * Returns what the person said that a row is. The rows of an action follow a choice for its first row. So do rows without
+ * a title of their own. A row that gets another kind than the first becomes an action of its own, with a warning.
+ */
 export function findChoice(line: Line, first: Line): RowKind | undefined {
-  const choice = line.choice ?? (isDitto(line.text('title')) ? first.choice : undefined);
+  const isApart = line.hasOwnChoice || line.choice === 'SHARED_COST';
+  const followsFirst = !isApart && (first.hasOwnChoice || isDitto(line.text('title')));
+  const choice = followsFirst ? (first.choice ?? line.choice) : line.choice;
+  if (choice !== first.choice && !isApart) line.doubt('STRAY_ROW', 'member', { first: first.place });
   return rowKinds.find((kind) => kind === choice);
 }
 
-/** Returns what the word in a row's column of kinds stands for. It asks nothing. */
+/** Returns what the word in a row's column of kinds stands for, if it is known or answered. It opens no question. */
 export function findStatedKind(line: Line): string | undefined {
   const word = toSubject(line.text('kind'));
-  return word && (line.table.report.given(`KIND_OF:${word}`) ?? getKindsByName().get(word));
+  // An answer from an earlier list reaches the import only if its question is listed.
+  return line.table.report.given(`KIND_OF:${word}`) ? askAboutWord(line, 'kind') : getKindsByName().get(word);
 }
 
 /** A known word is proposed to a person. A program is asked only about an unknown one, and is offered no shared cost. */

@@ -69,6 +69,7 @@ export function readSharedCost(line: Line, cells: FigureCells): RowFigures {
   const stated = amount || (costs && !total) ? addUp([amount, costs]).toFixed() : undefined;
   const whole = { amount: stated ?? (total ? undefined : multiply(price, quantity)), total, tax, taxRate };
   if (!whole.amount && !total) throw line.refuse('NO_ACTION_AMOUNT');
+  if (stated && total && !tax && !taxRate) line.verify('TOTAL_COLUMN', addUp([stated]).eq(total), 'total', stated);
   // It is no slip that the row differs from the action beside it.
   line.remarks = line.remarks.filter(({ code }) => code !== 'STRAY_ROW');
   return { whole, parts: [], units: [] };

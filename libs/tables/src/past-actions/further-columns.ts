@@ -95,7 +95,7 @@ export function findFurtherMeanings(table: Table, known: PastActionsKnown): Map<
     ...findUse(table, indexes),
     splitAmounts: find('splitAmounts'),
     payerWeight: find('payerWeight'),
-    title: table.has('title') || (hasMemberColumns && table.headed.member) ? undefined : find('title'),
+    title: table.columns.title || (hasMemberColumns && table.headed.member) ? undefined : find('title'),
     converted: indexes.find((index) => table.has('currency') && isConverted(index)),
   };
   // Without a column of currencies, an exchange rate may change the amount.

@@ -103,3 +103,29 @@ describe('A value that is typed for all rows', () => {
     expect(shares).toEqual(['Oil: Alder 3', 'Rice: Alder 8']);
   });
 });
+
+describe('A value that is typed for all rows', () => {
+  const exported = [
+    'Who paid,Amount,Currency,For whom,Split amounts,Purpose,Date & time',
+    'Alder,9,EUR,Alder;Cedar,6;3,Stall,2025-11-13 10:12:00',
+    'Cedar,4,EUR,Alder;Cedar,2;2,,2025-11-15 09:00:00',
+  ].join('\n');
+  const logbook = 'Day;Purpose;Member;Hours;Price per hour\n2025-11-13;Mowing;Alder;2;5';
+  const typed = {
+    'ALL:date': '2025-01-31',
+    'ALL:title': 'Odds',
+    'ALL:unit': 'kg',
+    'ALL:price': '2',
+    'ALL:payer': 'Alder',
+  };
+
+  it.each(Object.entries(typed))('takes the meaning of no column away: %s', async (code, value) => {
+    for (const text of [exported, logbook])
+      expect((await preview(text, { [code]: value })).columns).toEqual((await preview(text)).columns);
+  });
+
+  it('names only the rows of an app that have no purpose', async () => {
+    const { actions } = await preview(exported, { 'ALL:title': 'Odds' });
+    expect(actions.map(({ title }) => title)).toEqual(['Stall', 'Odds']);
+  });
+});

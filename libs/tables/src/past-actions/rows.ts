@@ -76,8 +76,7 @@ function classifyLines(table: Table) {
   const totals = findTotals(table, allLines);
   const legend = findLegend(table, allLines);
   // The choice for a single row makes it an entry. That for a group does not, since a group can have subtotals.
-  const isChosen = (line: Line) => line.choice && table.report.answerTo(`ROW_IS:${line.place}`);
-  const lines = allLines.filter((line) => isChosen(line) || (!totals.has(line) && !legend.has(line)));
+  const lines = allLines.filter((line) => line.hasOwnChoice || (!totals.has(line) && !legend.has(line)));
   const entries = new Set(lines.filter((line) => !isNote(line)));
   return { lines, totals, legend, entries, firstLines: findFirstLines(table.has('member') ? lines : []) };
 }
@@ -120,7 +119,7 @@ export function rowReader(table: Table, known: PastActionsKnown): (line: Line) =
     if (continuesHeadings) throw line.refuse('SECOND_HEADINGS');
     if (incompleteLines.has(line)) throw line.skip('ACTION_LEFT_OUT');
     const choice = findChoice(line, first);
-    if (!choice && !isOpenDebt(first)) skipRepayment(line);
+    if (!line.hasOwnChoice && !first.hasOwnChoice && !isOpenDebt(first)) skipRepayment(line);
     const isSharedCost = choice === 'SHARED_COST' || askAboutCost(line, first);
     const head = readHead(line, first, isSharedCost ? 'SHARED_COST' : choice);
     const figures = isSharedCost || head?.isSharedCost ? readSharedCost(line, cells) : readFigures(line);

@@ -1,3 +1,4 @@
+import { range } from 'es-toolkit';
 import { preview, read } from './reading.fixture';
 
 const day = '2025-11-14';
@@ -124,4 +125,38 @@ describe('A shared cost', () => {
     const { actions } = await preview(text, byAmount);
     expect(actions.map(({ payers }) => payers?.[0]?.memberId)).toEqual([undefined, 'Cedar']);
   });
+});
+
+it('A shared cost is checked against the total in its row', async () => {
+  const text = list('Member;Amount;Freight;Total', 'Rice;Alder;60;;60', 'Carriage;;20;20;20');
+  expect(await readCosts(text)).toContain('MISMATCH:TOTAL_COLUMN');
+});
+
+it('A day has 20 shared costs at most', async () => {
+  const withCosts = (count: number) => list('Member;Amount', 'Rice;Alder;50', ...range(count).map(() => 'Carriage;;1'));
+  expect(await readCosts(withCosts(20))).toEqual(['Rice 20/0']);
+  expect(await readCosts(withCosts(21))).toContain('3 NO_ACTION_FOR_COST');
+});
+
+it('The word for the kind of a shared cost is listed with its answer, so that the import gets it too', async () => {
+  const text = list('Kind;Member;Amount', 'Rice;Purchase;Alder;60', 'Figs;Sale;Cedar;40', 'Carriage;inward;;20');
+  const { questions, actions } = await preview(text, { ...byAmount, 'KIND_OF:inward': 'PURCHASE' });
+  expect(questions.map(({ code }) => code)).toContain('KIND_OF:inward');
+  expect(actions.map(({ costs }) => costs)).toEqual(['20', undefined]);
+});
+
+it('The kind of a group does not turn a repayment into an action', async () => {
+  const text = list(
+    'Amount;Paid by;For whom;Zq',
+    'Rice;9;Alder;Alder, Cedar;a',
+    'Repayment;3;Cedar;Alder;a',
+    'Tea;4;Alder;Alder, Cedar;b',
+  );
+  const { open } = await preview(text, { GROUP_BY: 'F', 'GROUP:F:a': 'PURCHASE' });
+  expect(open).toEqual([expect.stringMatching(/^REPAYMENT/)]);
+});
+
+it('The choice for the first row of an action holds for all its rows', async () => {
+  const { actions } = await preview(list('Member;Amount', 'Figs;Alder;60', 'Figs;Cedar;40'), { 'ROW_IS:2': 'SALE' });
+  expect(actions).toMatchObject([{ kind: 'SALE', parts: [{ amount: '60' }, { amount: '40' }] }]);
 });

@@ -1,6 +1,6 @@
 // Adds a cost that has a row of its own, such as freight, to the freight (`costs`) of the actions of its day. Beside
 // goods for 60, 30 and 10, a cost of 20 gives them 12, 6 and 2.
-import { sortBy } from 'es-toolkit';
+import { countBy, sortBy } from 'es-toolkit';
 import { wordsOf } from '../headings';
 import { tryLines } from '../list/read-lines';
 import { findStatedKind } from './action-kind';
@@ -26,6 +26,9 @@ export interface Bearer {
   /** Who paid for it, as its first row says. */
   readonly payer: string;
 }
+
+/** Each cost is split among all actions of its day, so the work grows with both. */
+const mostCostsOfDay = 20;
 
 const identifyParty = ({ supplierId, partyMemberId, party }: Head) => supplierId ?? partyMemberId ?? wordsOf(party);
 
@@ -80,8 +83,13 @@ function shareCost(line: ReadLine, bearers: readonly Bearer[], known: PastAction
 export function shareCosts(costs: readonly ReadLine[], bearers: readonly Bearer[], known: PastActionsKnown): void {
   // The order of the rows must not move a cent.
   const ordered = sortBy(bearers, [({ goods }) => Number(goods), ({ action }) => `${action.title} ${action.party}`]);
+  const countsByDay = countBy(costs, ({ value }) => value.head.day);
   for (const line of costs) {
     const { lines, leftOut } = line.table;
+    if ((countsByDay[line.value.head.day] ?? 0) > mostCostsOfDay) {
+      line.refuse('NO_ACTION_FOR_COST', 'title', { subject: 'tooMany', most: mostCostsOfDay });
+      continue;
+    }
     const sharing = ordered.filter(({ action }) => bears(action, line));
     if (sharing.length > 0) {
       if (leftOut.some((row) => row.text('date') === line.text('date'))) line.doubt('COST_BESIDE_LEFT_OUT');

@@ -45,6 +45,31 @@ describe('A choice for a group of rows', () => {
   });
 });
 
+describe('A choice for a group leaves alone', () => {
+  const groups = { GROUP_BY: 'F', 'GROUP:F:no': 'UNIT', 'GROUP:F:yes': 'KILOGRAM' };
+
+  it('a row that has only the price of its case', async () => {
+    const list = ['Name;Unit;Pack;Price;Case price;W', 'Honey;jar;6;5;30;no', 'Jam;jar;6;;24;no', 'Brie;kg;4;;40;yes'];
+    expect(await importSales(list, groups)).toEqual(['6 x jar at 5', '6 x jar at 4', '4 x kg at 10']);
+  });
+
+  it('the headings of sections, although their cells are empty', async () => {
+    const list = ['Name;Unit;Price;W', 'FRUIT;;;', 'Fig;kg;2;x', 'Pear;kg;2;', 'WINE;;;', 'Red;bottle;6;x'];
+    const articles = await importOnPage(list, toOptions({ GROUP_BY: 'D', 'GROUP:D:': 'LEAVE_OUT' }));
+    expect(articles.map(({ name, section }) => `${section} ${name}`)).toEqual(['FRUIT Fig', 'WINE Red']);
+  });
+
+  it('no size in a name, but warns of it', async () => {
+    const answers = { GROUP_BY: 'C', 'GROUP:C:a': 'KILOGRAM', 'GROUP:C:b': 'UNIT' };
+    const { rows } = await readOnPage(['Name;Price;W', 'Kale;2;a', 'Oil 5 l;20;a', 'Jam 1 kg;3;b'], toOptions(answers));
+    expect(rows.map((row) => row.remarks.map(({ code }) => code))).toEqual([[], ['SIZE_IN_NAME'], []]);
+  });
+});
+
+it('An unknown choice for a row is asked again', async () => {
+  expect(await listOpen(['Name;Unit;Price', 'Kale;kg;2'], { 'ROW_IS:2': 'KG' })).toEqual(['ROW_IS:2']);
+});
+
 describe('A size in the name of a row without a unit', () => {
   const code = 'PRICE_PER:SIZE_IN_NAME';
   const withHeading = (heading: string) => [`Name;${heading}`, 'Beets;2', 'Cider no. 7 (3 l);9', 'Honey 500g;8'];

@@ -45,8 +45,10 @@ export const prices: ListKind<Meaning, ListedArticle, PriceListKnown> = {
   ],
   groups: {
     options: saleChoices,
+    isHeading: (line) => findLoneText(line) !== undefined,
     isUnclear: (table) => !(['unit', 'content', 'pack', 'priceUnit'] as const).some((meaning) => table.has(meaning)),
   },
+  repeatsRows: true,
   readsAllSheets: true,
   reshape: (rows) => asPlainTable(withBnnHeadings(rows)),
   decide: decideColumns,
@@ -95,7 +97,10 @@ const scaledPrices = /\b(?:cents?|centimes|céntimos|pence)\b|\(p\)|[('’] ?(?:
 /** Matches what may name a currency in a sentence: a sign, or three capitals after "in" or after a bracket. */
 const currencyInSentence = /\p{Sc}|(?<=\b(?:in|en|em|IN|EN) |\()[A-Z]{3}\b/gu;
 
-/** Reports why the columns with prices can't be read. Returns whether there is such a fault. A person can overrule a heading that names another currency. */
+/**
+ * Reports why the columns with prices can't be read, and returns whether there is such a fault. A person can overrule a
+ * heading that names another currency.
+ */
 function reportPriceFault(table: PriceTable, currency: string): boolean {
   const { columns, report, heading, prefix } = table;
   const headings = priceColumnsOf(table).map((index) => table.headingOf(index));

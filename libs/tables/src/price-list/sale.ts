@@ -16,7 +16,7 @@ import { askOrGuess } from './guesses';
 import { nameAt, type PriceLine, type PriceTable } from './meanings';
 import { parseMeasuredAmount, measureOf } from './packs';
 import { describeExample, isApproximate, matchesCasePrice, saleByMeasure, type Sale } from './sale-cost';
-import { askAboutSize, findUnclearSize } from './size-in-name';
+import { askAboutSize, findSizeInName, findUnclearSize, lacksOwnUnit } from './size-in-name';
 import { means, mentions, pricedPer } from './words';
 
 /** Similar rows form a group, which is asked about once. These are the answers that fit each, the likeliest first. */
@@ -96,7 +96,7 @@ export class Sales {
   constructor(
     private readonly table: PriceTable,
     private readonly figures: Figures,
-    priceColumn: number,
+    private readonly priceColumn: number,
     notes: readonly string[],
     private readonly isPreview = false,
   ) {
@@ -116,9 +116,21 @@ export class Sales {
     const goods = withCountedPack(line, readGoods(line, this.figures), this.isPreview);
     const casePrice = this.isCaseColumn(column) ? undefined : this.figures.moneyIn(line, 'casePrice');
     const sale = line.choice
-      ? toChosenSale(line.choice, goods, line, this.figures)
+      ? this.readChosen(line, line.choice, column, goods)
       : this.readUnchosen(line, column, goods, casePrice);
     return casePrice ? withCasePrice({ line, listedSale: sale, price, casePrice, isPreview: this.isPreview }) : sale;
+  }
+
+  /** The choice for a group says nothing about a row's case price, and may have overlooked a size in the row's name. */
+  private readChosen(line: PriceLine, choice: string, column: number, goods: Goods): Sale {
+    const sale = toChosenSale(choice, goods, line, this.figures);
+    if (line.hasOwnChoice) return sale;
+    if (measureOf(sale.unit) && lacksOwnUnit(line, goods) && findSizeInName(line))
+      line.doubt('SIZE_IN_NAME', nameAt(line), { unit: sale.unit });
+    const caseSize = sale.caseSize ?? goods.caseSize;
+    return column === this.priceColumn || !caseSize
+      ? sale
+      : { ...sale, caseSize, factor: 1 / caseSize, isOfCase: true };
   }
 
   /** Reads a row for which the person has made no choice. A size in its name can set it apart from the other rows. */

@@ -34,6 +34,7 @@ export function OmittedRows({ of: { kind }, rows }: Props & { readonly rows: rea
     const sum = format.money({ amount: sums[side].toFixed(currencyDigits(currency)), currency });
     return sums[side] > 0 && t(`list.omittedSum.${side}`, { sum, list: kind.name });
   });
-  const unreadable = kind.sums && unreadableCount > 0 && t('list.omitted.unreadable', { count: unreadableCount });
+  const unreadable =
+    kind.sums && unreadableCount > 0 && t('list.omitted.unreadable', { count: unreadableCount, list: kind.name });
   return <small>{joinWithDots(t('list.omitted.count', { count }), ...sides, unreadable)}</small>;
 }

@@ -73,7 +73,7 @@ function CellInputs({ row, of: list }: Props) {
 }
 
 /** Lets one row have another unit, direction or kind than the file or its group gives it. */
-function OwnChoice({ of: list, row: { place } }: Props) {
+function OwnChoice({ of: list, row: { place, status } }: Props) {
   const { t } = useVisit();
   const options = list.kind.groups?.options ?? [];
   const labels = useOptionLabels(list, { code: 'GROUP', options, values: {} });
@@ -83,7 +83,7 @@ function OwnChoice({ of: list, row: { place } }: Props) {
       name={`answer.ROW_IS:${place}`}
       label={t.optional(`list.rowIs.${list.kind.name}`, { row: place })}
       value={list.said[`answer.ROW_IS:${place}`]}
-      blank={t('list.answers.GROUP.AS_READ')}
+      blank={status === 'WRONG' ? '' : t('list.answers.GROUP.AS_READ')}
       options={labels}
     />
   );

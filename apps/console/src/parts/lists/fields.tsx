@@ -76,8 +76,9 @@ export function useOptionLabels(
   { code, options, values }: Omit<Question, 'answer'>,
 ) {
   const { t } = useVisit();
-  const question = withoutSubject(code);
+  const [question, subject] = code.split(':');
   const findLabel = (option: string) =>
+    t.optional(`list.answers.${question}.${subject}.${option}`, values) ??
     t.optional(`list.answers.${question}.${option}`, values) ??
     t.optional(`list.meanings.${kind.name}.${option}`) ??
     `${values[`label.${option}`] ?? option}`;

@@ -19,6 +19,8 @@ const longestCell = 40;
 const longestRowText = 300;
 /** In a wider file, the columns that are used come first. */
 const mostColumnsInOrder = 12;
+/** So many columns fit on a laptop's screen. */
+const mostColumnsInView = 5;
 /** The parts of a longer result get their labels. */
 const mostUnlabelledParts = 3;
 
@@ -36,6 +38,11 @@ export function Grid<Value>({ of: list, resultColumns }: Props<Value>) {
   const page = Math.max(0, Math.min(pages.length - 1, Math.trunc(Number(list.said['page.GRID'])) || 0));
   return (
     <>
+      {columns.length > 2 && (
+        <small class={columns.length > mostColumnsInView ? undefined : 'narrow-only'}>
+          {t('list.scroll', { count: columns.length })}
+        </small>
+      )}
       <div class="file-grid" role="region" aria-label={t('list.file')} tabIndex={0}>
         <table aria-label={t('list.file')}>
           {columns.length > 0 && (
@@ -69,13 +76,14 @@ function MeaningChoice({ of: list, column }: { readonly of: LoadedList<unknown>;
   const nameOf = useFieldName(list);
   const fields = list.kind.meanings.map((meaning) => [meaning, nameOf(meaning)] as const);
   const sortedFields = fields.toSorted(([, left], [, right]) => left.localeCompare(right, format.language));
+  const formsGroups = list.said['answer.GROUP_BY'] === column.column;
   return (
     <th scope="col" class={isUsed(column) ? undefined : 'unused'}>
       <ListField
         name={`column.${column.column}`}
         label={compact([column.column, shorten(column.heading, longestCell)]).join(': ')}
         value={column.meaning}
-        options={{ none: t('list.leaveOut'), ...Object.fromEntries(sortedFields) }}
+        options={{ none: t(formsGroups ? 'list.formsGroups' : 'list.leaveOut'), ...Object.fromEntries(sortedFields) }}
       />
     </th>
   );
@@ -150,7 +158,7 @@ function Parts<Value>({ row, columns }: { row: TakenRow<Value>; columns: Props<V
     if (!content) return null;
     return (
       <span>
-        {hasLabels && index > 0 && `${column.label} `}
+        {hasLabels && index > 0 && !column.isSelfExplanatory && `${column.label} `}
         <b>{content}</b> {note && <>({note}) </>}
       </span>
     );

@@ -5,7 +5,7 @@ import { sortBy } from 'es-toolkit';
 import type { Question } from '@jointly/tables';
 import { useVisit } from '../../visit';
 import { isAboutGroup, withoutSubject } from './answers';
-import { describeColumn, ListField, shorten, useOptionLabels } from './fields';
+import { describeColumn, ListField, shorten, useOptionLabels, withHeadings } from './fields';
 import type { LoadedList } from './load-list';
 import { isAnswered, isAsked } from './said';
 
@@ -44,6 +44,7 @@ export function GroupColumnField({ of: list, question }: Props & { readonly ques
     <ListField
       name="answer.GROUP_BY"
       label={(question && t.optional(`list.questions.GROUP_BY.${kind.name}`, question.values)) ?? t('list.groupBy')}
+      hint={question && t('list.groupByHelp')}
       value={question ? '' : answer || 'NONE'}
       blank={question && ''}
       options={{ NONE: t('list.noGroups'), ...Object.fromEntries(labels) }}
@@ -56,12 +57,16 @@ export function GroupField({ of: list, question }: Props & { readonly question: 
   const { code, values } = question;
   const count = countRowsAsking(list, code);
   const text = shorten(`${values['text'] ?? ''}`, 40) || '–';
+  const isOpen = !isAnswered(question, list.said);
+  const label = t.optional(`list.rowGroups.${withoutSubject(code)}`, { ...values, text, count });
+  const example = list.rows.find(({ place }) => place === values['row']);
   return (
     <ListField
       name={`answer.${code}`}
-      label={t.optional(`list.rowGroups.${withoutSubject(code)}`, { ...values, text, count })}
+      label={isOpen ? t('list.askGroup', { list: list.kind.name, rows: label ?? '' }) : label}
+      hint={isOpen && example && shorten(withHeadings(example), 200)}
       value={list.said[`answer.${code}`]}
-      blank={isAnswered(question, list.said) ? undefined : ''}
+      blank={isOpen ? '' : undefined}
       options={useOptionLabels(list, question)}
     />
   );

@@ -21,9 +21,12 @@ interface Props<Value> extends Pick<MutationFormProps, 'mutation' | 'then' | 'do
   readonly of: LoadedList<Value>;
   /** The columns that show a row as it will be stored. A column with input fields needs the place `full`. */
   readonly columns: TableColumns<TakenRow<Value>>;
+  /** Stand in for `columns` in the grid, where a result has only one line. */
+  readonly briefColumns?: TableColumns<TakenRow<Value>>;
   readonly pageSize?: number;
   /** What the rows come to. It stands in place of the rows. */
   readonly overview?: ComponentChildren;
+  readonly belowRows?: ComponentChildren;
   /** The heading of the card that has the children. */
   readonly title: ComponentChildren;
   /** The text of the button that imports the list. Without it, there is nothing to import. */
@@ -71,7 +74,7 @@ export function ListPreview<Value>(props: Props<Value>) {
   const withStatus = (status: ListRow<Value>['status']) => rows.filter((row) => row.status === status);
   const openFields = [...listOpenFields(list), ...rowQuestions];
   const doubtfulCount = takenRows(list).filter(({ remarks }) => remarks.length > 0).length;
-  const reading = <Reading of={list} resultColumns={columns} isFolded={!showsFile(props)} />;
+  const reading = <Reading of={list} resultColumns={props.briefColumns ?? columns} isFolded={!showsFile(props)} />;
   return (
     <MutationForm {...{ mutation, then, done }} class="list-preview">
       <Hidden values={{ ...list.carried, ...keepLongValues(isAlone, values) }} />
@@ -87,7 +90,7 @@ export function ListPreview<Value>(props: Props<Value>) {
       <Notes of={list} />
       {showsFile(props) && reading}
       <WrongRows of={list} rows={withStatus('WRONG')} />
-      <Result {...props} doubtfulCount={doubtfulCount} />
+      <Result {...props} />
       <Rows of={list} group="WAITING" rows={withStatus('WAITING')} pageSize={5} isFolded />
       <Rows
         of={list}
@@ -95,6 +98,7 @@ export function ListPreview<Value>(props: Props<Value>) {
         rows={[...withStatus('LEFT_OUT'), ...withStatus('SKIPPED')]}
         isFolded={!hasOmissions(list)}
       />
+      {props.belowRows}
       {!showsFile(props) && reading}
       <NextStep
         of={list}
@@ -144,16 +148,14 @@ function WrongRows({
 }
 
 /** What the import comes to, with the rows that it takes. They are folded while the grid or an overview shows them. */
-function Result<Value>(props: Props<Value> & { readonly doubtfulCount: number }) {
-  const { of: list, columns, pageSize, overview, title, needsNoChoice, rareSteps, doubtfulCount, children } = props;
-  const { t } = useVisit();
+function Result<Value>(props: Props<Value>) {
+  const { of: list, columns, pageSize, overview, title, needsNoChoice, rareSteps, children } = props;
   const rows = orderRows(props);
   return (
     <>
       {overview}
       <Card title={title}>
         <KeepingTyped>{children}</KeepingTyped>
-        {doubtfulCount > 0 && <Notice tone="wait">{t('list.toCheck', { count: doubtfulCount })}</Notice>}
         <Checks of={list} />
       </Card>
       <Rows

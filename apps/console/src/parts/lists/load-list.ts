@@ -171,15 +171,15 @@ async function readWithSettings<Meaning extends string, Value, Known, Summary>(
     meanings: JSON.stringify(collectMeaningsByHeading(form, reading.columns, said, kind.several)),
     said: JSON.stringify(said),
     questions: JSON.stringify(questions),
-    remember: toRemember(reading, choices, memoryKey),
+    remember: toRemember(reading, choices, memoryKey, kind.repeatsRows),
   });
   return { ...reading, kind, content, choices, said, questions, isConfirmed, carried };
 }
 
 /**
  * Returns the answered questions of the last preview, which are shown again so that the person can change an answer.
- * It drops a question if a current question is of the same kind, or if its group of rows is gone. It also drops the questions about columns if the
- * person has chosen other columns.
+ * It drops a question if a current question is of the same kind, or if its group of rows is gone. It also drops the
+ * questions about columns if the person has chosen other columns.
  */
 function findAnsweredQuestions(form: FormData, said: Said, currentQuestions: readonly Question[]): Question[] {
   const currentKinds = new Set(currentQuestions.map(({ code }) => withoutSubject(code)));
@@ -226,10 +226,10 @@ function rememberedAsSettings({ remembered, source, encoding }: Reading<unknown,
 function toRemember(
   { layout, remembered }: Reading<unknown, unknown>,
   choices: ListChoices,
-  memoryKey: { readonly list: string },
+  memoryKey: object,
+  repeatsRows = false,
 ): string {
   const { columns = [], answers = [] } = choices;
-  const repeatsRows = memoryKey.list.startsWith('prices');
   const next = { columns, answers: chooseAnswersToRemember(answers, remembered?.answers, repeatsRows) };
   const isRemembered =
     JSON.stringify(next) === JSON.stringify({ columns: remembered?.columns, answers: remembered?.answers });

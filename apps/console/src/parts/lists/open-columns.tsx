@@ -1,5 +1,5 @@
 // The open questions about the columns of an imported list: a field that no column has, or that several have.
-import { uniq } from 'es-toolkit';
+import { intersection, uniq } from 'es-toolkit';
 import { useVisit } from '../../visit';
 import { ConstantField, listConstants } from './constants';
 import { describeColumn, ListField, useFieldName } from './fields';
@@ -13,6 +13,13 @@ type List = LoadedList<unknown>;
 export function listOpenMeanings({ faults, questions }: List): string[] {
   const aboutColumns = [...faults, ...questions].filter(({ code }) => /^(?:NO_COLUMN$|COLUMN:)/.test(code));
   return uniq(aboutColumns.map(({ values }) => `${values['meaning']}`));
+}
+
+/** Lists the values for all rows that can stand in for a missing column, as a payer can for the members. */
+export function listStandIns(list: List, meaning: string): string[] {
+  const alternatives = list.kind.needs.find((group) => group.includes(meaning)) ?? [meaning];
+  const isMissing = list.faults.some(({ values }) => values['meaning'] === meaning);
+  return isMissing ? intersection(listConstants(list), alternatives) : [];
 }
 
 /** Whether the person has to choose the sheet, or the row with the headings. */
@@ -36,7 +43,9 @@ function ColumnChoice({ of: list, meaning }: { readonly of: List; readonly meani
         blank=""
         options={{ none: t('list.leaveOut'), ...Object.fromEntries(columns) }}
       />
-      {listConstants(list).includes(meaning) && <ConstantField of={list} meaning={meaning} />}
+      {listStandIns(list, meaning).map((constant) => (
+        <ConstantField of={list} meaning={constant} />
+      ))}
     </>
   );
 }

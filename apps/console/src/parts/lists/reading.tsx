@@ -9,7 +9,7 @@ import { remarkText, shorten, useFieldName } from './fields';
 import { fitsColumns, Grid } from './grid';
 import { GroupFields } from './groups';
 import type { LoadedList, TakenRow } from './load-list';
-import { isSourceOpen, listOpenMeanings } from './open-columns';
+import { isSourceOpen, listOpenMeanings, listStandIns } from './open-columns';
 import { listQuestionFields } from './questions';
 import { listLastQuestions, readField } from './said';
 import { SourceFields } from './source';
@@ -28,7 +28,8 @@ export function Reading<Value>({ of: list, resultColumns, isFolded }: Props<Valu
   const { t } = useVisit();
   const isOpen = useNeedsLook(list);
   if (list.columns.length + list.rows.length + list.questions.length === 0 && !hasSeveralSheets(list)) return null;
-  const constants = difference(listConstants(list), listOpenMeanings(list));
+  const standIns = listOpenMeanings(list).flatMap((meaning) => listStandIns(list, meaning));
+  const constants = difference(listConstants(list), standIns);
   const content = (
     <>
       <Grid of={list} resultColumns={resultColumns} />

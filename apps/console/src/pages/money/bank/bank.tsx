@@ -33,7 +33,10 @@ export async function bank(firstVisit: MemberVisit, book: Book): Promise<PageCon
   if (typeof list !== 'object') return withHeader({ ...header, isNarrow: true }, askForList(visit, book, list));
   // A list that was just uploaded has no settings yet.
   const isCompared = isAfterImport(visit) && visit.form?.has('said') && !visit.form.has('do');
-  return withHeader(header, isCompared ? await compare(visit, book, list) : await preview(visit, book, list));
+  return withHeader(
+    header,
+    isCompared ? await compare(visit, book, list, list.carried) : await preview(visit, book, list),
+  );
 }
 
 function askForList(visit: MemberVisit, book: Book, fault: string | undefined) {
@@ -61,10 +64,10 @@ function describeStatement(visit: MemberVisit, book: Book, list: Statement) {
   return { typed, problem, variables, till };
 }
 
-async function compare(visit: MemberVisit, book: Book, list: Statement) {
+async function compare(visit: MemberVisit, book: Book, list: Statement, values?: Statement['carried']) {
   const { variables, ...statement } = describeStatement(visit, book, list);
   const comparison = await loadComparison(visit, variables);
-  return comparison && <Comparison book={book} values={list.carried} of={comparison} {...statement} />;
+  return comparison && <Comparison book={book} values={values} of={comparison} {...statement} />;
 }
 
 async function preview(visit: MemberVisit, book: Book, list: Statement) {
@@ -73,26 +76,27 @@ async function preview(visit: MemberVisit, book: Book, list: Statement) {
   const payments = rows.flatMap(({ value }) => value ?? []);
   const canCompare = payments.length > 0 && list.isConfirmed;
   const isComparedNow = Boolean(list.said['compare']) || payments.every(({ certainty }) => certainty === 'ENTERED');
+  const comparison = canCompare && isComparedNow && (await compare(visit, book, list));
+  const hasBalance =
+    Boolean(list.summary?.closing ?? typed) || list.columns.some(({ meaning }) => meaning === 'balance');
   // Another of several servers would not have the statement.
-  const isComparedLater = visit.isAlone && Boolean(list.summary?.closing ?? typed);
+  const isComparedLater = visit.isAlone && hasBalance;
   const sentAgain = { ...list.carried, through: till, closingBalance: typed };
   return (
-    <>
-      <Payments
-        book={book}
-        till={till}
-        balance={typed}
-        list={{ ...list, rows: rows.map((row) => skipIfForeign(visit, row)) }}
-        parties={await partiesByName(visit)}
-        then={isComparedLater ? linkToComparison(book, sentAgain) : book.linkTo()}
-      >
-        {canCompare && !isComparedNow && (
-          <Row>
-            <UpdateButton says={{ compare: 'true' }}>{visit.t('money.compare.now')}</UpdateButton>
-          </Row>
-        )}
-      </Payments>
-      {canCompare && isComparedNow && (await compare(visit, book, list))}
-    </>
+    <Payments
+      book={book}
+      till={till}
+      balance={typed}
+      comparison={comparison}
+      list={{ ...list, rows: rows.map((row) => skipIfForeign(visit, row)) }}
+      parties={await partiesByName(visit)}
+      then={isComparedLater ? linkToComparison(book, sentAgain) : book.linkTo()}
+    >
+      {canCompare && !isComparedNow && (
+        <Row>
+          <UpdateButton says={{ compare: 'true' }}>{visit.t('money.compare.now')}</UpdateButton>
+        </Row>
+      )}
+    </Payments>
   );
 }

@@ -1,8 +1,8 @@
 // Shows the closing balance of a bank's list beside the balance of the cash book, and the rows that explain a
 // difference.
 import { Card, Facts, Field, FieldGroup, Hidden, Notice, Row as Buttons, Table, Alert } from '../../../components';
+import { ListField, UpdateButton } from '../../../parts/lists/fields';
 import type { Money } from '../../../texts/formatter';
-import { isAfterImport } from './after-import';
 import type { Compared } from './comparison.query';
 import type { Book } from '../book';
 import { getItemWords } from '../items/item-words';
@@ -15,17 +15,17 @@ interface ComparisonProps {
   /** The account that the list is of. */
   readonly till: string;
   readonly of: Compared;
-  /** The hidden fields that send the bank's list again, with the person's choices on how to read it. */
-  readonly values: Readonly<Record<string, string | undefined>>;
+  /** The hidden fields that send the bank's list again, with the person's choices on how to read it. A preview's own form has them. */
+  readonly values?: Readonly<Record<string, string | undefined>>;
   /** The closing balance as the person typed it. */
   readonly typed: string;
   /** Why the typed balance can't be read; undefined if it can. */
   readonly problem: string | undefined;
 }
 
-export function Comparison({ book, till, of: comparison, values, typed, problem }: ComparisonProps) {
-  const visit = useMemberVisit();
-  const { t, format } = visit;
+export function Comparison(props: ComparisonProps) {
+  const { book, of: comparison, values } = props;
+  const { t, format } = useVisit();
   const day = format.day(format.noonOf(comparison.lastDay));
   const formatUnlessZero = (amount: Money | null) => amount && !isZero(amount) && format.money(amount);
 
@@ -45,22 +45,43 @@ export function Comparison({ book, till, of: comparison, values, typed, problem 
           ]}
           total={[t('money.compare.listBalance'), comparison.listBalance]}
         />
-        <form method="post" encType="multipart/form-data" class="stack">
-          <Hidden values={values} />
-          <Alert>{problem}</Alert>
-          <FieldGroup label={t('money.compare.again')}>
-            <Field name="closingBalance" label={t('money.cashBook.closing')} value={typed} size={14} />
-            <TillField book={book} name="through" label={t('money.compare.account')} value={till} />
-          </FieldGroup>
-          <Buttons>
-            <button>{t('common.compare')}</button>
-            {isAfterImport(visit) && comparison.onlyInList.some(({ isWaiting }) => !isWaiting) && (
-              <button formAction={book.linkTo('bank')}>{t('money.compare.enterRest')}</button>
-            )}
-          </Buttons>
-        </form>
+        {values ? <CompareAgain {...props} /> : <CompareInPreview {...props} />}
       </Card>
       <Explanation book={book} of={comparison} />
+    </>
+  );
+}
+
+function CompareAgain({ book, till, of: comparison, values, typed, problem }: ComparisonProps) {
+  const { t } = useVisit();
+  return (
+    <form method="post" encType="multipart/form-data" class="stack">
+      <Hidden values={values} />
+      <Alert>{problem}</Alert>
+      <FieldGroup label={t('money.compare.again')}>
+        <Field name="closingBalance" label={t('money.cashBook.closing')} value={typed} size={14} />
+        <TillField book={book} name="through" label={t('money.compare.account')} value={till} />
+      </FieldGroup>
+      <Buttons>
+        <button>{t('common.compare')}</button>
+        {comparison.onlyInList.some(({ isWaiting }) => !isWaiting) && (
+          <button formAction={book.linkTo('bank')}>{t('money.compare.enterRest')}</button>
+        )}
+      </Buttons>
+    </form>
+  );
+}
+
+/** These fields are a part of the preview's form, so that the choices in its rows stay. */
+function CompareInPreview({ typed, problem }: ComparisonProps) {
+  const { t } = useVisit();
+  return (
+    <>
+      <Alert>{problem}</Alert>
+      <ListField name="closingBalance" label={t('money.cashBook.closing')} value={typed} size={14} />
+      <Buttons>
+        <UpdateButton>{t('common.compare')}</UpdateButton>
+      </Buttons>
     </>
   );
 }

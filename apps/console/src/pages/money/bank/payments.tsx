@@ -55,6 +55,8 @@ interface Props {
   readonly parties: Readonly<Record<string, string>>;
   /** The address of the page that follows the import. */
   readonly then: string;
+  /** The comparison with the cash book, if it is shown. It has the field for the closing balance. */
+  readonly comparison: ComponentChildren;
   readonly children: ComponentChildren;
 }
 
@@ -133,10 +135,10 @@ function describeGroups({ t }: MemberVisit, rows: readonly Row[]): string {
   );
 }
 
-function listHiddenValues({ book, till, balance, list, parties }: Props) {
+function listHiddenValues({ book, till, balance, list, parties, comparison }: Props) {
   return {
     ...choicesAsInput(list),
-    closingBalance: balance,
+    ...(!comparison && { closingBalance: balance }),
     // Which rows are recorded already depends on the account, so choosing another one leads to a new preview.
     ...(book.hasSeveralBanks && { 'was.through': till }),
     parties: JSON.stringify(parties),
@@ -170,6 +172,7 @@ export function Payments(props: Props) {
       columns={paymentColumns(visit, book, list.said)}
       pageSize={pageSize}
       asksInRows
+      belowRows={props.comparison}
       needsNoChoice={(row) => isSettled(visit, row, list.said)}
       rareSteps={(row) => canBeSplit(row) && <SplitButton row={row} />}
       title={t('money.bank.matchedCount', { sure: countByGroup.SURE ?? 0, count: newCount })}

@@ -14,6 +14,7 @@ import {
   namesMeasure,
   namesOtherCurrency,
   wordsOf,
+  writtenFigure,
   type Language,
   type ListLine,
   type ListTable,
@@ -32,11 +33,15 @@ export const chosenSides: Readonly<Record<string, 1 | -1>> = { THEY_OWE: owedByP
 
 export const readChosenSide = ({ choice = '' }: Line): 1 | -1 | undefined => chosenSides[choice];
 
-/** Puts a debit on the side that the person chose. That is doubtful if payments may have brought it to the other side. */
+/** Puts a debit on the side that the person chose. That is doubtful if payments or a minus may have brought it to the other side. */
 function onChosenSide(line: Line, debit: Decimal): Decimal {
   const side = readChosenSide(line);
   if (!side) return debit;
   if (debit.times(side).lt(0) && /[1-9]/.test(line.text('paid'))) line.doubt('CHECK_DEBT', 'paid');
+  const withMinus = line.table
+    .columnsFor('amount', 'balance')
+    .find((column) => writtenFigure(line.text(column))?.isNegative);
+  if (debit.times(side).lt(0) && withMinus !== undefined && !line.hasOwnChoice) line.doubt('CHECK_DEBT', withMinus);
   return debit.abs().times(side);
 }
 

@@ -1,25 +1,22 @@
 // Imports a supplier's price list from a file or from pasted cells. The person first sends the list and sees a preview,
 // in which each column is mapped to a field of an article. That field is the column's `meaning`.
 import { orThrow } from '@jointly/kernel';
-import { measureOf, prices, type ListedArticle } from '@jointly/tables';
-import { Decimal } from 'decimal.js';
+import { prices, type ListedArticle } from '@jointly/tables';
 import { graphql } from '../../../api/graphql';
-import { FollowUpText, FollowUpTick, IfSendable, Notice, type TableColumns } from '../../../components';
+import { FollowUpText, FollowUpTick, IfSendable, Notice } from '../../../components';
 import { readText } from '../../../forms/form-text';
 import type { Page } from '../../../page';
 import { bookValue } from '../../../parts/joint-actions/book';
 import { ListForm } from '../../../parts/lists/list-form';
 import { ListPreview } from '../../../parts/lists/list-preview';
 import { choicesAsInput, loadList, type LoadedList, takenRows, type TakenRow } from '../../../parts/lists/load-list';
-import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { withHeader } from '../../../parts/page-content';
 import { loadSuppliers, onlyActive } from '../../../parts/pickers/parties';
 import { findOrRegister, readSupplierName, SupplierField } from '../../../parts/pickers/typed-supplier';
-import { findOwnCode } from '../../../texts/article-code';
 import { joinWithDots } from '../../../texts/join';
 import { useVisit, type MemberVisit } from '../../../visit';
-import { describeLimit } from '../words';
 import { loadAllAgreements, findAgreementVersion } from './agreement.query';
+import { articleColumns, briefArticleColumns } from './import-columns';
 import { isSeveralTimes } from '../../../parts/prices-alone/gaps';
 
 const mostArticles = 10_000;
@@ -63,69 +60,6 @@ async function loadPrices(visit: MemberVisit, supplierId: string, currency: stri
 function withLimits<Value>(list: LoadedList<Value>): LoadedList<Value> {
   const answers = [...(list.choices.answers ?? []), { question: 'LIMIT_FOR', answer: 'ALL' }];
   return { ...list, choices: { ...list.choices, answers } };
-}
-
-/** Whether an article is sold loose. Its case is then just one step, such as 0.1 kg. */
-const isLoose = ({ caseSize, step }: ListedArticle): boolean => caseSize === step && Number(step) < 1;
-
-const listPriceOf = ({ tiers }: ListedArticle): string => orThrow(tiers[0], 'the first tier of an article').price;
-
-/** Returns the article's first alias that has only digits. */
-const findArticleNumber = ({ aliases }: ListedArticle) => aliases?.find((alias) => /^\d+$/.test(alias));
-
-/** The columns that show each article as it will be stored. */
-function articleColumns(visit: MemberVisit, currency: string): TableColumns<TakenRow<ListedArticle>> {
-  const { t, format } = visit;
-  const money = (amount: string) => format.exact(padToCurrencyDigits({ amount, currency }));
-  const multiplyPrice = (amount: string, quantity: string) =>
-    money(new Decimal(amount).times(quantity).toDecimalPlaces(4).toFixed());
-
-  const priceNote = ({ tiers, deposit }: ListedArticle) =>
-    joinWithDots(
-      ...tiers.slice(1).map(({ from, price }) => t('round.tier', { from: format.number(from), price: money(price) })),
-      deposit && t('round.import.deposit', { amount: money(deposit) }),
-    );
-  return {
-    name: {
-      label: t('round.article'),
-      value: ({ value }) => value.name,
-      note: ({ value }) =>
-        joinWithDots(findArticleNumber(value) ?? findOwnCode(value), value.section, describeLimit(visit, value)),
-    },
-    unit: {
-      label: t('round.import.oneUnit'),
-      value: ({ value }) => value.unit,
-      note: ({ value: { step, weight, unit } }) =>
-        joinWithDots(
-          step !== '1' && t('round.import.step', { step: format.number(step) }),
-          weight && !measureOf(unit) && t('round.import.weighs', { weight: format.number(weight) }),
-        ),
-      place: 'brief',
-    },
-    price: {
-      label: t('round.import.unitPrice'),
-      value: ({ value }) => money(listPriceOf(value)),
-      note: ({ value }) => priceNote(value),
-      place: 'key',
-    },
-    case: {
-      label: t('round.case'),
-      value: ({ value }) =>
-        isLoose(value) ? t('round.import.noCase') : `${format.number(value.caseSize)} × ${value.unit}`,
-      place: 'brief',
-    },
-    casePrice: {
-      label: t('round.import.casePrice'),
-      value: ({ value }) => (isLoose(value) ? undefined : multiplyPrice(listPriceOf(value), value.caseSize)),
-      place: 'brief',
-    },
-    tax: { label: t('round.sum.tax'), value: ({ value }) => format.percent(value.taxRate), place: 'brief' },
-    alone: {
-      label: t('round.import.shopPrice'),
-      value: ({ value }) => value.priceAlone && money(value.priceAlone),
-      place: 'brief',
-    },
-  };
 }
 
 const mostNamedArticles = 10;
@@ -208,6 +142,7 @@ async function importForm(visit: MemberVisit) {
       values={{ supplierId: supplier.id, ...bookValue(visit), ...choicesAsInput(withLimits(list)) }}
       then={linkTo('rounds', '{id}')}
       columns={articleColumns(visit, currency)}
+      briefColumns={briefArticleColumns(visit, currency)}
       title={t('round.prices.of', { supplier: format.name(supplier) })}
       submit={count > 0 && submit}
       followUp={proposeTick}

@@ -54,13 +54,23 @@ function rowColumns(visit: MemberVisit, { members, currency }: Preview): TableCo
   };
 }
 
+/** Whether a differing record is kept on a day with a shared cost. Its part of that cost would then be an old one. */
+function mayLoseSharedCost({ list, actions }: Preview): boolean {
+  const days = new Set(list.rows.flatMap(({ value }) => (value?.head.isSharedCost ? value.head.day : [])));
+  const places = new Set(list.summary?.filter(({ day }) => days.has(day)).map(({ place }) => place));
+  const differing = actions.filter(({ row, question }) => question && places.has(row));
+  return differing.some(({ isSent }) => !isSent);
+}
+
 function ImportPreview(preview: Preview) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const { list, actions } = preview;
   // `isSent` means that the import will send the action for approval.
   const count = actions.filter(({ isSent }) => isSent).length;
-  const keptCount = actions.filter(({ status, isSent }) => status !== 'NEW' && !isSent).length;
+  const keptCount = actions.filter(
+    (action) => action.status !== 'NEW' && !action.isSent && !needsAnswer(action),
+  ).length;
   const similarCount = actions.filter(mayRepeat).length;
   const hasOpenQuestion = actions.some(needsAnswer);
   // An action with `isDebtOnly` only carries over what members still owe each other, so it has no saving.
@@ -75,7 +85,12 @@ function ImportPreview(preview: Preview) {
     <ListPreview
       of={list}
       rowQuestions={listOpenQuestions(visit, actions)}
-      overview={<Actions {...preview} />}
+      overview={
+        <>
+          {mayLoseSharedCost(preview) && <Notice tone="bad">{t('recorded.import.keptBesideSharedCost')}</Notice>}
+          <Actions {...preview} />
+        </>
+      }
       columns={rowColumns(visit, preview)}
       pageSize={rowsOnPage}
       title={t('common.sendForApproval')}
