@@ -48,6 +48,11 @@ export const pastActionLists: readonly TextSample[] = [
     answers: { 'UNUSED_FIGURES:G': 'IGNORE', 'UNUSED_FIGURES:H': 'IGNORE' },
   },
   {
+    name: 'a row for all that was paid by transfer',
+    lines: ['Date;Kind;Title;Category;Amount;Paid by;For whom', purchase('Van', 'Transfer;90.00;Birch Dairy;All')],
+    answers: { EVERYONE: 'MEMBERS' },
+  },
+  {
     name: 'half a percent of tax',
     lines: ['Date;Kind;Title;Member;Amount;VAT %', purchase('Paper', 'Birch Dairy;200.00;0.5 %')],
     answers: { TAX_IN_AMOUNTS: 'NO' },

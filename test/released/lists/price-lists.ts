@@ -14,6 +14,11 @@ export const priceLists: readonly TextSample[] = [
       'T1;Twine;piece;4;3.20;19 %;',
     ],
   },
+  { name: 'a size in a name without a unit', lines: ['Name;Price;VAT', 'Rye;2.00;7', 'Vinegar (2 l);3.00;7'] },
+  {
+    name: 'an unused column of yes and no',
+    lines: ['Name;Price;VAT;Local', 'Rye;2;7;no', 'Figs;3;7;no', 'Jam;4;7;yes'],
+  },
   { name: 'decimal commas and French headings', lines: ['Code;Désignation;Unité;Prix HT;TVA', 'M1;Miel;kg;12,40;5,5'] },
   {
     name: 'a percent sign in the heading of the price',

@@ -33,7 +33,7 @@ describe('The import pages for lists', () => {
       memberListChanges: [{ outcome: 'NEW', enterprises: [], differences: [], similarOfficers: [] }],
     });
     const html = await shown(visitBy(['COORDINATOR'], answer, { form, readList }), 'members', 'import');
-    expect(html).toMatch(/These columns are not used: [^<]*Age[^<]*D/);
+    expect(html.match(/(?<=name="was.column.[A-D]" value=")\w+/g)).toEqual(['name', 'village', 'none', 'none']);
   });
 
   const confirmed = { 'column.A': 'name', 'column.B': 'village' };
@@ -54,7 +54,7 @@ describe('The import pages for lists', () => {
 
   it('show the rows of a short list above the import button', async () => {
     const inOrder = ['>Mill 1<', '2 members found', 'Import 2 members'];
-    expect((await previewOf(2)).match(new RegExp(inOrder.join('|'), 'g'))).toEqual(inOrder);
+    expect(await previewOf(2)).toMatch(new RegExp(inOrder.join('[^]*')));
   });
 
   it('say beside the import button how many rows will not be imported', async () => {
@@ -64,7 +64,7 @@ describe('The import pages for lists', () => {
     const memberListChanges = [{ outcome: 'NEW', enterprises: [], differences: [], similarOfficers: [] }];
     const answer = () => ({ association: { timeZone: 'UTC', locale: null }, memberListChanges });
     const html = await shown(visitBy(['COORDINATOR'], answer, { form, readList }), 'members', 'import');
-    expect(html).toMatch(/<details[^>]*><summary>Change the columns[^]*1 entry is left out[^]*Import 1 member/);
+    expect(html).toMatch(/class="bulk pinned"[^]*1 entry is left out[^]*Import 1 member/);
   });
 
   it('format every count of members with a thousands separator', async () => {

@@ -7,8 +7,7 @@ import { columnName, type ColumnChoice } from '../choices';
 import type { Columns } from '../headings';
 import type { ListKind } from './kind';
 import type { Report } from './report';
-import type { ListLine } from './line';
-import type { ListTable } from './table';
+import type { ListLine, ListTable } from './table';
 
 type Kind<Meaning extends string> = Pick<
   ListKind<Meaning, unknown, unknown>,

@@ -1,6 +1,5 @@
 import type { Faded } from '../faded';
-import type { ListLine } from './line';
-import type { ListTable } from './table';
+import type { ListLine, ListTable } from './table';
 
 /**
  * Adds a warning to each imported line that has a "faded" cell, which is struck through or grey. People mark outdated

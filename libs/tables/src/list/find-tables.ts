@@ -2,15 +2,38 @@
 import { maxBy, memoize } from 'es-toolkit';
 import { isFilled, type Cell, type Line, type Rows } from '../cell';
 import { writtenDay } from '../day';
+import type { Language } from '../figure';
 import {
   groupColumnsByMeaning,
   countExactMeanings,
   countMeanings,
   headingMatcher,
   findHeadingLanguage,
+  type Columns,
   type Match,
 } from '../headings';
-import type { FoundTable } from './table';
+
+/** A table as its headings propose it. */
+export interface FoundTable<Meaning extends string> {
+  /** Empty for a text. */
+  readonly sheet: string;
+  /** The text of the sheet above the headings. */
+  readonly title: string;
+  /** The rows between the table before, if there is one, and the headings. */
+  readonly above: readonly Line[];
+  /** The language of most headings. */
+  readonly language: Language;
+  /** Row 0, without cells, if the table has no headings. */
+  readonly heading: Line;
+  /** Whether the person chose the row of the headings. */
+  readonly isChosen?: boolean;
+  /** The columns whose headings have no unknown words, by their meanings. */
+  readonly columns: Columns<Meaning>;
+  /** The columns whose headings have a known word among unknown ones. Their meanings are only guesses. */
+  readonly proposed: Columns<Meaning>;
+  /** The rows below the headings, without empty ones. */
+  readonly lines: readonly Line[];
+}
 
 type MatchCell = (cell: Cell) => Match | undefined;
 

@@ -7,8 +7,7 @@ import { partition, range, union } from 'es-toolkit';
 import { columnIndex, columnName } from '../choices';
 import { listUsedColumns } from './columns';
 import type { ListKind } from './kind';
-import type { ListLine } from './line';
-import type { ListTable } from './table';
+import type { ListLine, ListTable } from './table';
 
 type Kind<Meaning extends string> = Pick<ListKind<Meaning, unknown, unknown>, 'meanings' | 'needs' | 'groups'>;
 

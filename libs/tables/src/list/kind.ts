@@ -5,8 +5,7 @@ import type { ListChoices } from '../choices';
 import type { Columns } from '../headings';
 import type { Reading } from './reading';
 import type { Report } from './report';
-import type { ListLine } from './line';
-import type { ListTable } from './table';
+import type { ListLine, ListTable } from './table';
 
 /**
  * `Meaning`: the keys of its headings. `Value`: what a row is read as. `Known`: plain data that the caller supplies, such

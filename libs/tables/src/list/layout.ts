@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import type { Cell } from '../cell';
-import type { FoundTable } from './table';
+import type { FoundTable } from './find-tables';
 
 /** Returns the "layout" of a row of headings: a hash of their texts and positions. It is undefined for no cells. */
 export const layoutOfCells = (cells: readonly Cell[]): string | undefined =>

@@ -4,8 +4,7 @@ import { textIn, type Cell, type Merged } from '../cell';
 import { withCell } from '../with-cell';
 import { listUsedColumns } from './columns';
 import type { ListKind } from './kind';
-import type { ListLine } from './line';
-import type { ListTable } from './table';
+import type { ListLine, ListTable } from './table';
 
 type Kind<Meaning extends string> = Pick<ListKind<Meaning, unknown, unknown>, 'meanings' | 'needs' | 'countsOnce'>;
 

@@ -1,8 +1,7 @@
 // Tells a percentage from a fraction, for rates of tax and for discounts. "6 %", "6" and 0.06 mean the same, since a
 // workbook stores 6 % as 0.06.
 import { textIn } from '../cell';
-import type { ListLine } from './line';
-import type { ListTable } from './table';
+import type { ListLine, ListTable } from './table';
 
 /** Nobody writes a smaller percentage without its sign, so 0.07 beside 19 is still 7 %. */
 const smallestBarePercentage = 0.25;

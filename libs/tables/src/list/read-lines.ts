@@ -3,8 +3,7 @@ import { textIn } from '../cell';
 import { askAboutUnclearColumns, listUsedColumns } from './columns';
 import type { ListKind } from './kind';
 import { Unanswered, unlessUnanswered } from './report';
-import { endOfLine, type ListLine } from './line';
-import type { ListTable } from './table';
+import { endOfLine, type ListLine, type ListTable } from './table';
 
 /** What spreadsheets show for a formula that failed, in any language: #DIV/0!, #NAME?, #N/A, Err:502. */
 const failedFormula = /^(?:#[¡¿]?[\p{Lu}\d/_.]+[!?]|#N[/.]?[ABDV]\.?|Err:\d{3})$/u;

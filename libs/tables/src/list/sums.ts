@@ -5,8 +5,7 @@ import { namesOtherCurrency } from '../units';
 import { figureReader } from './figures';
 import type { Sums } from './kind';
 import { Report, unlessUnanswered } from './report';
-import type { ListLine } from './line';
-import type { ListTable } from './table';
+import type { ListLine, ListTable } from './table';
 import { isNothing, readTotalLabel } from './totals';
 
 /** Returns the function that reads a cell as the kind of list did. An unreadable cell is NaN. */

@@ -5,7 +5,7 @@ import { once } from 'es-toolkit';
 import { applyCellCorrections } from '../choices';
 import type { Sheets } from '../sheets';
 import { findUnclearMeanings, withAnsweredColumns, withoutEqualCandidates, withProposed } from './columns';
-import { tableFinder, type TableFinder } from './find-tables';
+import { tableFinder, type FoundTable, type TableFinder } from './find-tables';
 import type { ListKind } from './kind';
 import { haveSameHeadings, hashLayout, layoutOfCells } from './layout';
 import type { ListRow, ListToRead } from './reading';
@@ -19,7 +19,7 @@ import {
   withRecalled,
   type NamedRows,
 } from './source';
-import { ListTable, type FoundTable } from './table';
+import { ListTable } from './table';
 
 type Kind<Meaning extends string, Known> = Omit<
   ListKind<Meaning, unknown, Known, unknown>,

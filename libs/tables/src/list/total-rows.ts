@@ -10,8 +10,7 @@ import type { Sums } from './kind';
 import { tryLines } from './read-lines';
 import { SummedColumn } from './summed-column';
 import { isNoEntry, listAllLines } from './sums';
-import type { ListLine } from './line';
-import type { ListTable } from './table';
+import type { ListLine, ListTable } from './table';
 import type { Corrections } from './tables';
 import { readTotalLabel } from './totals';
 

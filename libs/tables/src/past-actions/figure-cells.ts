@@ -6,7 +6,7 @@ import { memoize, once, uniq } from 'es-toolkit';
 import { textIn, type Cell } from '../cell';
 import { figureReader, type Figure } from '../list/figures';
 import { isPercentage } from '../list/percentages';
-import type { At } from '../list/line';
+import type { At } from '../list/table';
 import { pricedPer } from '../price-list/words';
 import { isUnit, namesMeasure, namesOtherCurrency } from '../units';
 import { addUp, hasMinus, isBlank, largestFigure } from './figures';

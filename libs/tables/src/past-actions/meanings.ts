@@ -1,7 +1,6 @@
 // What the columns of a list of past actions can mean, and what is read from them. All figures are decimal text.
 import type { TakenLine } from '../list/kind';
-import type { ListLine } from '../list/line';
-import type { ListTable } from '../list/table';
+import type { ListLine, ListTable } from '../list/table';
 
 /** These columns say which action a row belongs to. */
 export const headMeanings = ['date', 'kind', 'title', 'party', 'reference'] as const;

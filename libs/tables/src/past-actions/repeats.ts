@@ -4,7 +4,7 @@
 import { groupBy, isEqual, uniqBy } from 'es-toolkit';
 import { wordsOf } from '../headings';
 import { tryLines } from '../list/read-lines';
-import { endOfLine } from '../list/line';
+import { endOfLine } from '../list/table';
 import { sumOf } from './figures';
 import type { ListedAction, ReadLine } from './meanings';
 

@@ -4,7 +4,7 @@ import type { Cell } from '../cell';
 import { writtenFigure } from '../figure';
 import { figureReader } from '../list/figures';
 import { Report, unlessUnanswered } from '../list/report';
-import type { At } from '../list/line';
+import type { At } from '../list/table';
 import { namesMeasure, namesOtherCurrency, type Measure } from '../units';
 import { listPrices, type Meaning, type PriceLine, type PriceTable } from './meanings';
 import { pricedPer } from './words';

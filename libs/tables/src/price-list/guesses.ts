@@ -2,7 +2,7 @@
 // open. It still reads on with the guess, so that the person gets all questions of a row at once.
 import type { Remark } from '../list/reading';
 import { Unanswered, unlessUnanswered } from '../list/report';
-import type { At } from '../list/line';
+import type { At } from '../list/table';
 import type { Meaning, PriceLine, PriceTable } from './meanings';
 
 interface Guess {

@@ -2,7 +2,7 @@
 import { chunk, range } from 'es-toolkit';
 import { isFilled, textIn, type Cell, type Rows } from '../cell';
 import { tableFinder } from '../list/find-tables';
-import type { FoundTable } from '../list/table';
+import type { FoundTable } from '../list/find-tables';
 import { listPrices } from './meanings';
 
 type Cells = readonly Cell[];

@@ -1,6 +1,5 @@
 // What the columns of a price list can mean, and what is read from them.
-import type { ListLine } from '../list/line';
-import type { ListTable } from '../list/table';
+import type { ListLine, ListTable } from '../list/table';
 
 /**
  * What a column can contain. These meanings need an explanation:

@@ -5,7 +5,7 @@
 // `line.ask` returns the person's answer, or else the proposed answer in its fourth argument. If there is neither, it
 // throws, and the row waits.
 import { wordsOf } from '../headings';
-import { isCurrencyCode, withUnitsInWords } from '../units';
+import { withUnitsInWords } from '../units';
 import { isBnn } from './bnn';
 import { withCasePrice } from './case-price';
 import { toChosenSale } from './chosen-sale';
@@ -17,6 +17,7 @@ import { nameAt, type PriceLine, type PriceTable } from './meanings';
 import { parseMeasuredAmount, measureOf } from './packs';
 import { describeExample, isApproximate, matchesCasePrice, saleByMeasure, type Sale } from './sale-cost';
 import { askAboutSize, findSizeInName, findUnclearSize, lacksOwnUnit } from './size-in-name';
+import { findBasisInHeading, findBasisInNotes } from './stated-basis';
 import { means, mentions, pricedPer } from './words';
 
 /** Similar rows form a group, which is asked about once. These are the answers that fit each, the likeliest first. */
@@ -50,30 +51,6 @@ type Group = keyof typeof answersByGroup | 'MULTIPACK' | 'WEIGHED';
 function sizeInKilogramsOrLitres(unit: string): number {
   const amount = parseMeasuredAmount(unit, estimateFigure);
   return amount?.unit === 'kg' || amount?.unit === 'l' ? amount.size : 0;
-}
-
-/** Captures the measure in "kg price", "100g price" and "kilopreis". That in "below 10 kg" is no basis. */
-const measureInHeading =
-  /(?<!\d )\b(?:1 ?)?(100 ?(?:gr?|ml|kg)|kgs?|kilo(?:gram(?:me?|o)?)?|lit(?:re|er|ro)|ltr?|lb|met(?:re|er)|tonne)(?:preis|prijs|pris)?\b/;
-
-/** Returns "100 g" for "Price per 100 g" and "Price (100 g)", and nothing for "Price/EUR". */
-export function findBasisInHeading(heading: string): string {
-  const inBrackets = /\(([^()]+)\)/.exec(heading)?.[1] ?? '';
-  const amountInBrackets = parseMeasuredAmount(inBrackets, estimateFigure) ? inBrackets : '';
-  const basis = pricedPer.exec(heading)?.[1] ?? amountInBrackets;
-  const saysNothing = isCurrencyCode(basis.toUpperCase()) || means(basis, 'noUnit') || means(basis, 'net');
-  if (basis && !saysNothing) return basis;
-  return measureInHeading.exec(wordsOf(heading))?.[1] ?? '';
-}
-
-/** Returns "kg" for "All prices per kg", and "100 g" for "Prices per 100 g". "Prices 2026/27" names no basis. */
-function findBasisInNotes(notes: readonly string[]): string | undefined {
-  for (const note of notes) {
-    if (!mentions(note, 'price') || /\d\//.test(note)) continue;
-    const basis = pricedPer.exec(note)?.[1];
-    if (basis && /^(?:\d+|kg|kilo)\b/i.test(basis)) return basis;
-  }
-  return undefined;
 }
 
 /** Whether a pack such as "500 g" has taken the place of the list's unit "kg" or "l". */

@@ -6,7 +6,7 @@ import { namesOtherCurrency } from '../units';
 import { decimal, estimateFigure, roundingTolerance } from './figures';
 import { findUnusedColumns, type ListedArticle, type PriceLine, type PriceTable } from './meanings';
 import { parseMeasuredAmount } from './packs';
-import { findBasisInHeading } from './sale';
+import { findBasisInHeading } from './stated-basis';
 import { includesTax, mentions, namesPrice } from './words';
 
 const relativeTolerance = 0.005;

@@ -56,6 +56,7 @@ describe('The money pages', () => {
   it('show the net total of an imported bank statement separately for each currency', async () => {
     const form = new FormData();
     form.set('text', '2026-02-01;X;100.00\n2026-02-01;X;-30.00\n2026-02-01;X;7.00 USD');
+    form.set('said', JSON.stringify({ 'column.A': 'day', 'column.B': 'text', 'column.C': 'amount' }));
     const row = (value: string, direction: string, certainty: string, currency = 'ETB') => ({
       ...{
         day: '2026-02-01',

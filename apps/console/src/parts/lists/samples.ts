@@ -47,7 +47,7 @@ export function chooseSamples<Row extends ListRow<unknown>>(allRows: readonly Ro
   const shown = new Set(union(firstOfKinds, rows).slice(0, count));
   const toSample = (row: Row): Sample<Row> => {
     const alike = rowsByKind[describeKind(row)] ?? [];
-    const likeCount = alike[0] === row ? alike.filter((other) => !shown.has(other)).length : 0;
+    const likeCount = alike[0] === row ? alike.filter((similarRow) => !shown.has(similarRow)).length : 0;
     return { row, results: resultsByPlace[row.place] ?? [], likeCount };
   };
   return chunk([...shown], mostRowsOnPage).map((page) => inFileOrder(page).map(toSample));

@@ -16,7 +16,7 @@ interface ComparisonProps {
   readonly till: string;
   readonly of: Compared;
   /** The hidden fields that send the bank's list again, with the person's choices on how to read it. A preview's own form has them. */
-  readonly values?: Readonly<Record<string, string | undefined>>;
+  readonly values: Readonly<Record<string, string | undefined>> | undefined;
   /** The closing balance as the person typed it. */
   readonly typed: string;
   /** Why the typed balance can't be read; undefined if it can. */

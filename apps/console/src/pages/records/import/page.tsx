@@ -16,6 +16,12 @@ import { loadPreview, type Preview } from './preview.query';
 
 const rowsOnPage = 10;
 
+function describeAction(visit: MemberVisit, action: ActionLine['head']): string {
+  const { t, format } = visit;
+  const kind = action.isSharedCost ? t('list.answers.GROUP.SHARED_COST') : nameRecordKind(visit, action);
+  return joinWithDots(kind, format.dayAndYear(format.noonOf(action.day)), action.party, action.reference);
+}
+
 /** The columns that show whose figures each row of the file has. */
 function rowColumns(visit: MemberVisit, { members, currency }: Preview): TableColumns<TakenRow<ActionLine>> {
   const { t, format } = visit;
@@ -33,13 +39,7 @@ function rowColumns(visit: MemberVisit, { members, currency }: Preview): TableCo
     title: {
       label: t('list.meanings.pastActions.title'),
       value: ({ value }) => value.head.title,
-      note: ({ value: { head } }) =>
-        joinWithDots(
-          head.isSharedCost ? t('list.answers.GROUP.SHARED_COST') : nameRecordKind(visit, head),
-          format.dayAndYear(format.noonOf(head.day)),
-          head.party,
-          head.reference,
-        ),
+      note: ({ value }) => describeAction(visit, value.head),
     },
     amount: {
       label: t('common.amount'),
