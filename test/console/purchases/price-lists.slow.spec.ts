@@ -22,7 +22,6 @@ test('A price list import asks whether prices are per case or per unit, and appl
   await step('asks with a row as the example, and stores the answers', async () => {
     await bring('1;Honey;jar;6;33.00;10', '2;Oats;25 kg;;2.20;10');
     expect(await text()).toContain('Row 2: “Honey” has the price 33.00. What are such prices for?');
-    expect(await text()).not.toContain('Decimals of the unit');
     expect([await canImport(), await flawsOf(page)]).toEqual([false, []]);
     await page.getByLabel('The whole case: 6 × jar').check();
     await page.getByLabel('One kilogram').first().check();

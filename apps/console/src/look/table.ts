@@ -137,8 +137,8 @@ thead .num { white-space: normal }
   .table .date { inline-size: 1px; color: var(--soft); white-space: nowrap }
   .table .num :is(button, .btn) { min-block-size: 2rem; font-size: .8125rem; white-space: nowrap }
   [dir=rtl] .table .num { text-align: start }
-  .otherwise > input { min-inline-size: 9.5rem }
-  .otherwise > select { min-inline-size: 15rem }
+  .otherwise > input { min-inline-size: 10.25rem }
+  .otherwise > select { min-inline-size: 14.25rem }
   label.search { flex: 0 1 17rem }
   .toolbar select { flex: none }
   .toolbar .end { margin-inline-start: auto }
