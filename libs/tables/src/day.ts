@@ -1,6 +1,6 @@
 // Reads a date as people write it, such as "2027-01-18", "18/01/27" or "18 janv. 2027". If a text can mean several
 // dates, all of them are returned, and the caller chooses.
-import { memoize } from 'es-toolkit';
+import { memoize, once } from 'es-toolkit';
 import { plainLetters, withPlainDigits, type Cell } from './cell';
 import type { Language } from './marks';
 
@@ -147,7 +147,11 @@ function findMonthByName(word: string, names: MonthNames): number | undefined {
   return months.size === 1 ? [...months][0] : undefined;
 }
 
-export const isMonthName = (word: string): boolean => findMonthByName(word, monthNames(undefined)) !== undefined;
+const getMonthStarts = once(() => new Set(monthNames(undefined).map(([name]) => name.slice(0, 3))));
+
+/** Few words begin like a month, so only those are compared with all names. */
+export const isMonthName = (word: string): boolean =>
+  getMonthStarts().has(word.slice(0, 3)) && findMonthByName(word, monthNames(undefined)) !== undefined;
 
 /** The day as "2027-01-18", if the calendar has it. A year of two digits is one from 2000 on. */
 function toIsoDay(year: string, month: string, day: string): string | undefined {

@@ -58,9 +58,16 @@ export function matchBankRows(rows: readonly BankRow[], known: Known, isRecorded
   return rows.map((row, index) => referredMatches[index] ?? matchByName(row));
 }
 
+/** Several steps of the matching ask for a row's references, and a long text is slow to search. */
+const referencesByRow = new WeakMap<BankRow, string[]>();
+
 /** The payment references in a row, in whichever field the bank has put them. */
-export const referencesIn = ({ text, reference = '', otherReferences = [] }: BankRow): string[] =>
-  union(findReferences(`${text} | ${reference}`), otherReferences);
+export function referencesIn(row: BankRow): string[] {
+  const { text, reference = '', otherReferences = [] } = row;
+  const references = referencesByRow.get(row) ?? union(findReferences(`${text} | ${reference}`), otherReferences);
+  referencesByRow.set(row, references);
+  return references;
+}
 
 function ownerFinder(references: NonNullable<Known['members']>): (row: BankRow) => string[] {
   const byReference = groupBy(references, ({ paymentReference }) => paymentReference);
