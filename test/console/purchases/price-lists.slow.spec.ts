@@ -2,7 +2,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
-import { confirmColumns, send, signIn, updatePreview } from '../driver';
+import { confirmColumns, readSavedRows, send, signIn, updatePreview } from '../driver';
 
 test('A price list import asks whether prices are per case or per unit, and applies the answer to the next list too', async () => {
   const server = await SpawnedServer.here();
@@ -29,8 +29,8 @@ test('A price list import asks whether prices are per case or per unit, and appl
     await updatePreview(page);
     await page.getByLabel('0.1 kg or').check();
     await updatePreview(page);
-    expect(await text()).toMatch(/jar\s+5.00\s+6 × jar\s+30.00\s+10%/);
-    expect(await text()).toMatch(/2.00\s+25 × kg\s+50.00/);
+    expect(await readSavedRows(page)).toMatch(/jar\s+5.00\s+6 × jar\s+30.00\s+10%/);
+    expect(await readSavedRows(page)).toMatch(/2.00\s+25 × kg\s+50.00/);
     await send(page, 'Import price list');
     expect(await text()).toMatch(/Honey[^]*5.00[^]*Oats[^]*2.00/);
   });
