@@ -4,7 +4,18 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { download } from '../browser/browser';
-import { answerAsUsual, choose, confirmColumns, openTask, send, signIn, updatePreview, type Page } from '../driver';
+import {
+  answerAsUsual,
+  choose,
+  confirmColumns,
+  editRow,
+  openTask,
+  readSavedRows,
+  send,
+  signIn,
+  updatePreview,
+  type Page,
+} from '../driver';
 import {
   alert,
   button,
@@ -59,12 +70,10 @@ test('Officers and members run order rounds in the pages, from the price list to
     await answerAsUsual(coordinator);
     await coordinator.getByLabel('Tax rate in % for rows').fill('0');
     await updatePreview(coordinator);
-    expect(await row(coordinator, 'White flor')).toMatch(/bag\s+100.00.*\s+4 × bag\s+400.00.*\s+10%\s+120.00/);
-    expect(await row(coordinator, 'Teff')).toContain('in steps of 0.1');
-    await coordinator
-      .getByText(/row 4$/)
-      .first()
-      .click();
+    const saved = await readSavedRows(coordinator);
+    expect(saved).toMatch(/White flor[^]*?bag\s+100.00.*\s+4 × bag\s+400.00.*\s+10%\s+120.00/);
+    expect(saved).toMatch(/Teff[^]*in steps of 0.1/);
+    await editRow(coordinator, 4);
     await coordinator.getByLabel('Cell B4', { exact: true }).fill('White flour');
     await updatePreview(coordinator);
     await send(coordinator, 'Import price list');
