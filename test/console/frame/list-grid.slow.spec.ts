@@ -173,6 +173,11 @@ test('One button ignores the many unused columns of a statement, except one that
   expect(await page.locator('#questions').innerText()).toMatch(/^Open questions 1[^]*0\.25 under “Zq1”/);
 });
 
+test('A row of an opening list that is skipped with a warning is not folded away', async () => {
+  await bring('money/opening', 'Name;Amount;Paid', 'Presser 0;50;10', 'Presser 1;-20;-20');
+  expect(await page.locator('#rows-OTHER').innerText()).toContain('may change what is owed');
+});
+
 test('A gap in the balance of a statement leaves one row to the person', async () => {
   const rows = ['Opening balance;;50.00', 'Dues;30.00;80.00', 'Rent;20.00;55.00', 'Stamps;5.00;50.00'];
   await bring('money/bank', 'Day;Details;Amount;Balance', ...rows.map((row, index) => `2025-12-1${index};${row}`));

@@ -56,7 +56,10 @@ export interface ListKind<Meaning extends string, Value, Known, Summary = undefi
   readonly readsAllSheets?: boolean;
   /** Reads a text that is no table. Undefined if it is none of the kind's own formats. */
   ownFormat?(text: string, known: Known, report: Report): Pick<Reading<Value, Summary>, 'rows' | 'summary'> | undefined;
-  /** Changes the rows of a sheet before tables are looked for. Cells keep their places, unless the person chose otherwise. */
+  /**
+   * Changes the rows of a sheet before tables are looked for. Cells keep their places, unless the person chose
+   * otherwise.
+   */
   reshape?(rows: Rows, choices?: ListChoices): Rows;
   /**
    * Checks the meanings in `table.columns` against the cells, and returns the corrected columns. Columns that a person

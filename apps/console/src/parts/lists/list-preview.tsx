@@ -122,9 +122,10 @@ function showsFile<Value>({ of: { isConfirmed, remembered, columns }, asksInRows
   return !isConfirmed || (isNewLayout && !asksInRows);
 }
 
-/** Whether entries are left out. Totals and balances are no entries. */
+/** Whether entries are left out, or a skipped row has a warning beside its reason. A total is no entry. */
 const hasOmissions = ({ rows }: LoadedList<unknown>): boolean =>
-  sumUpOmitted(rows.filter(({ status }) => status !== 'WRONG')).count > 0;
+  sumUpOmitted(rows.filter(({ status }) => status !== 'WRONG')).count > 0 ||
+  rows.some(({ status, remarks }) => status === 'SKIPPED' && remarks.length > 1);
 
 const chooseGroup = <Value,>({ overview, asksInRows, submit }: Props<Value>) =>
   overview || (asksInRows && !submit) ? 'READ' : 'TAKEN';

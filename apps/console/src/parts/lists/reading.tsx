@@ -57,7 +57,10 @@ export function Reading<Value>({ of: list, resultColumns, isFolded }: Props<Valu
   );
 }
 
-/** Whether the folded card opens by itself: for a proposal that the last step brought up, or a value that may be mistyped. */
+/**
+ * Whether the folded card opens by itself: for a proposal that the last step brought up, or a value that may be
+ * mistyped.
+ */
 function useNeedsLook(list: List): boolean {
   const { form = new FormData() } = useVisit();
   const hasTypedValues = Object.keys(useConstantNames(list)).length > 0;

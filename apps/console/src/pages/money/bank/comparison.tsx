@@ -15,7 +15,10 @@ interface ComparisonProps {
   /** The account that the list is of. */
   readonly till: string;
   readonly of: Compared;
-  /** The hidden fields that send the bank's list again, with the person's choices on how to read it. A preview's own form has them. */
+  /**
+   * The hidden fields that send the bank's list again, with the person's choices on how to read it. A preview's own
+   * form has them.
+   */
   readonly values: Readonly<Record<string, string | undefined>> | undefined;
   /** The closing balance as the person typed it. */
   readonly typed: string;

@@ -33,7 +33,10 @@ export const chosenSides: Readonly<Record<string, 1 | -1>> = { THEY_OWE: owedByP
 
 export const readChosenSide = ({ choice = '' }: Line): 1 | -1 | undefined => chosenSides[choice];
 
-/** Puts a debit on the side that the person chose. That is doubtful if payments or a minus may have brought it to the other side. */
+/**
+ * Puts a debit on the side that the person chose. That is doubtful if payments or a minus may have brought it to the
+ * other side.
+ */
 function onChosenSide(line: Line, debit: Decimal): Decimal {
   const side = readChosenSide(line);
   if (!side) return debit;
