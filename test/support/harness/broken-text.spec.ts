@@ -5,6 +5,9 @@ describe('The test helper that looks for broken text in pages and downloads', ()
     '12,Almaz invited NaN members.',
     '<td>Paid by undefined</td>',
     '<a href="/village/members/undefined">Hawi</a>',
+    '<a href="/village/members/Hawi-of-the-upper-village/NaN">Hawi</a>',
+    '<a download="statement-of-account-2026-NaN.csv">Download</a>',
+    '"leaf":"v5MhGOQD4Tah96ZL43-NaN-NQ2DEZDoMuMOOa0NSaq0","amount":"NaN"',
     '<p>[object Object]</p>',
     '<p>1 abstained.<br/>Votes needed: 4</p>',
     '<h1>signIn.title</h1>',
@@ -15,6 +18,15 @@ describe('The test helper that looks for broken text in pages and downloads', ()
 
   it('accepts names of people, files and fields', () => {
     expect(findBrokenText('<p>Nana sent paper.pdf.</p><input name="signIn.title">')).toBeUndefined();
+  });
+
+  it.each([
+    'v5MhGOQD4Tah96ZL43-NaN-NQ2DEZDoMuMOOa0NSaq0',
+    'NaN-v5MhGOQD4Tah96ZL43',
+    'v5MhGOQD4Tah96ZL43-NaN',
+    'v5MhGOQD4Tah96ZL43+NaN/NQ2DEZDoMuMOOa0NSaq0=',
+  ])('accepts the hash or token %s, which has "NaN" by chance', (token) => {
+    expect(findBrokenText(`{"leaf":"${token}"}`)).toBeUndefined();
   });
 });
 

@@ -7,6 +7,15 @@ const keyBeginnings = new Set(keys.map((key) => key.split('.', 2).join('.')));
 
 const brokenValue = /\b(NaN|undefined|Infinity|Invalid Date)\b|\[object \w+\]/;
 
+/** A hash or a token in either spelling of Base64. */
+const base64 = /[\w+/]{22,}=|[\w-]{22,}/g;
+
+/** Random letters can spell "NaN". They differ from a long name of a file by their other capitals. */
+const withoutChanceWords = (content: string): string =>
+  content.includes('NaN')
+    ? content.replace(base64, (word) => (/[A-Z]/.test(word.replaceAll('NaN', '')) ? word.replaceAll('NaN', '') : word))
+    : content;
+
 /** Two sentences without a space between them, as they are copied or read aloud: "abstained.Votes needed". */
 const joinedSentences = /(?<![\w./@-])[a-z]{3,}\.(?:<br ?\/?>)?[A-Z][a-z]+ [a-z]/;
 
@@ -19,7 +28,7 @@ const withSurroundings = ({ input, index }: RegExpExecArray): string =>
 
 /** The first broken value, missing space or raw key of a text, with the words around it. */
 export function findBrokenText(pageOrFile: string): string | undefined {
-  const content = pageOrFile.replace(/<(style|script)\b.*?<\/\1>/gs, '');
+  const content = withoutChanceWords(pageOrFile.replace(/<(style|script)\b.*?<\/\1>/gs, ''));
   const dottedWords = [...readableText(content).matchAll(/(?<![\w./@-])[a-z]\w*\.\w+/g)];
   const rawKey = dottedWords.find(([word]) => keyBeginnings.has(word));
   const broken = brokenValue.exec(content) ?? joinedSentences.exec(content) ?? rawKey;
