@@ -35,10 +35,16 @@ export const textIn = (cell: Cell | undefined): string =>
     .replace(/\s{2,}|[^\S ]/g, ' ')
     .trim();
 
-/** The share of the cells that pass a test. In a long column, it is enough if every 13th cell gives the same result. */
-export function sharePassing<Item>(cells: readonly Item[], test: (cell: Item) => boolean): number {
-  const results = cells.length > 400 ? cells.filter((_, index) => index % 13 === 0).map(test) : [];
-  return new Set(results).size === 1 ? Number(results[0]) : cells.filter(test).length / cells.length;
+/** Whether at least so many cells pass a test. It stops once that is certain, since a column can be long. */
+export function hasAtLeast<Item>(count: number, cells: readonly Item[], test: (cell: Item) => boolean): boolean {
+  let passed = 0;
+  for (const [index, cell] of cells.entries()) {
+    if (test(cell)) passed++;
+    if (passed >= count) return true;
+    const untested = cells.length - index - 1;
+    if (passed + untested < count) return false;
+  }
+  return false;
 }
 
 export interface Line {

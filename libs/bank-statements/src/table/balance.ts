@@ -1,5 +1,5 @@
-// Follows the running balance in a bank's list. The balance shows which rows
-// don't add up, and what the account held at the end. Amounts are in minor units.
+// Follows the running balance in a bank's list. The balance shows which rows don't add up, and what the account held
+// at the end. Amounts are in minor units.
 import { countBy, sumBy } from 'es-toolkit';
 
 export type Sign = 1 | -1;

@@ -1,7 +1,7 @@
 // A "meaning" is what a column holds, such as the day or the amount. `table.columns` has the columns for each meaning.
 // `table.proposed` has those whose heading only hints at it, and `table.chosen` those that the person has explained.
 import { memoize, range } from 'es-toolkit';
-import { sharePassing, withDayForNumber, writtenDay, type Cell } from '@jointly/tables';
+import { hasAtLeast, withDayForNumber, writtenDay, type Cell } from '@jointly/tables';
 import type { BankLine, BankTable, Meaning } from './meanings';
 
 export const isDay = (cell: Cell): boolean => typeof cell === 'string' && writtenDay(cell) !== undefined;
@@ -62,6 +62,9 @@ export class Sample {
 
   /** The columns in which at least this share of the filled cells meet a condition. */
   columnsWith(test: (cell: Cell) => boolean, among = this.columns, share = 0.5): number[] {
-    return among.filter((column) => sharePassing(this.filledCells(column), test) >= share);
+    return among.filter((column) => {
+      const cells = this.filledCells(column);
+      return hasAtLeast(share * cells.length, cells, test);
+    });
   }
 }

@@ -2,7 +2,7 @@
 // The code of such a question names the content and the column, as in "UNUSED_FIGURES:D". In another sheet, the column
 // is "Seed!D". In a further table with its headings in row 20, it is "D20".
 import { range } from 'es-toolkit';
-import { sharePassing, textIn } from '../cell';
+import { hasAtLeast, textIn } from '../cell';
 import { columnName } from '../choices';
 import { writtenDay } from '../day';
 import { writtenFigure } from '../figure';
@@ -25,7 +25,8 @@ function findContent(table: ListTable<string>, index: number): ColumnContent | u
   // Zeros and dashes change nothing.
   const statedTexts = texts.filter((text) => /[\p{L}1-9¼½¾]/u.test(text));
   if (statedTexts.length === 0) return undefined;
-  const hasMostly = (test: (text: string) => boolean) => sharePassing(statedTexts, test) > 0.5;
+  const hasMostly = (test: (text: string) => boolean) =>
+    hasAtLeast(Math.floor(statedTexts.length / 2) + 1, statedTexts, test);
   if (hasMostly(isFigure)) return 'FIGURES';
   return hasMostly(isUnit) ? 'UNITS' : 'NAMES';
 }

@@ -2,8 +2,8 @@
 // keys that stand for rates ("1" and "2"), or amounts ("0.14" beside a price of 2.00). An "implied" rate is one that
 // follows from such amounts. `line.ask` returns the answer of the person who imports the list, or else the proposed
 // answer. If there is neither, it throws, and the row waits.
-// The list is read again after each answer. `report.answerTo`
-// looks up an answer for this list, `earlier` one for a former list, and `given` either.
+// The list is read again after each answer. `report.answerTo` looks up an answer for this list, `earlier` one for a
+// former list, and `given` either.
 import { sortBy, uniq } from 'es-toolkit';
 import { textIn } from '../cell';
 import { isPercentage, looksLikePercentage } from '../list/percentages';
