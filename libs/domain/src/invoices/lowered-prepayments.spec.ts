@@ -1,7 +1,8 @@
 import { sumBy } from 'es-toolkit';
 import { daysAfter } from '@jointly/kernel';
 import { allItems } from '../accounts/state/items';
-import { Disputes, etb, memberId, morning, PurchaseStory } from '../testing';
+import { VoidInvoice } from '../kinds/bulk-purchase';
+import { Disputes, etb, memberId, morning, PurchaseStory, secondTreasurer } from '../testing';
 import { findMemberInvoice } from './content';
 
 const first = memberId(1);
@@ -53,5 +54,42 @@ describe('The credit note for a prepayment that mediators lowered', () => {
     if (when === 'after') lift();
     expect(listTaxes()).toHaveLength(when === 'before' ? 2 : 4);
     expect([sumBy(listTaxes().flat(), ({ tax }) => tax), story.balance('loss')]).toEqual([0, 0]);
+  });
+});
+
+describe('What mediators took off a prepayment', () => {
+  /** Enters the supplier's papers in this order. The first member's share is 9,630 for goods and 115 for freight. */
+  function enter(papers: string) {
+    const { story, listTaxes } = lowerPrepayment();
+    const lines = {
+      goods: { kind: 'GOODS', minor: 27_000_00, taxRate: '0.07' },
+      freight: { kind: 'FREIGHT', minor: 300_00, taxRate: '0.15' },
+    } as const;
+    const ids = { goods: '', freight: '' };
+    for (const [index, paper] of papers.split(', ').entries()) {
+      const [verb, name] = paper.split(' ') as [string, keyof typeof lines];
+      if (verb === 'bill') ids[name] = story.invoice([lines[name]], `A-${index}`);
+      else if (verb === 'credit') story.invoice([lines[name]], `C-${index}`, { credits: ids[name] });
+      else story.does(VoidInvoice, { invoiceId: ids[name], reason: 'It is wrong.' }, secondTreasurer);
+    }
+    return { owed: story.owes(first), tax: sumBy(listTaxes().flat(), ({ tax }) => tax), loss: story.balance('loss') };
+  }
+
+  it.each([
+    'bill goods',
+    'bill freight, void freight, bill goods',
+    'bill freight, credit freight, bill goods',
+    'bill freight, bill goods, void freight',
+    'bill freight, bill goods, credit freight',
+    'bill goods, bill freight, void freight',
+    'bill freight, void freight, bill goods, void goods, bill goods',
+    'bill freight, bill goods, void goods, void freight, bill goods',
+  ])('stays whole if only the goods are billed in the end: %s', (papers) => {
+    expect(enter(papers)).toEqual({ owed: 4_680_00, tax: -13_08, loss: 186_92 });
+  });
+
+  it('is gone once nothing is billed, so the member gets back just what it paid', () => {
+    const papers = 'bill freight, bill goods, void freight, void goods';
+    expect(enter(papers)).toEqual({ owed: -4_750_00, tax: 0, loss: 0 });
   });
 });

@@ -13,7 +13,7 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import { findOriginalItemId } from '../state/account';
 import { findChainId } from '../state/continued-bills';
 import { findDebtId } from '../state/debts';
-import { findDecisionId, isChangeByDispute, redatingId } from '../state/item-ids';
+import { findDecisionId, isChangeByDispute, isPrepayment, redatingId } from '../state/item-ids';
 import { itemsOfDecisions, type Item, type Items } from '../state/items';
 import { isDebtTakenBack, isStandingDecision, reductionsOfDecision } from './dispute-reductions';
 import type { Obligation } from './obligation';
@@ -88,7 +88,7 @@ function wasInDebt(items: Items, item: Item, decision: Decision): boolean {
  * the bill, so that a correction is not taken off two reductions.
  */
 function changesSinceDecision(items: Items, obligation: Obligation, decision: Decision): Item[] {
-  const billIds = listDecidedBills(items, obligation, decision).map(({ itemId }) => itemId);
+  const billIds = listBillsThatCount(items, obligation, decision).map(({ itemId }) => itemId);
   const isOfEarlierDecision = ({ itemId, undoes = '' }: Item): boolean => {
     const itsDecision = items.get(findDecisionId(itemId) ?? findDecisionId(undoes) ?? '');
     return itsDecision !== undefined && itsDecision.nth < decision.nth;
@@ -96,6 +96,15 @@ function changesSinceDecision(items: Items, obligation: Obligation, decision: De
   return itemsForSameThing(items, obligation)
     .filter((item) => billIds.includes(findOriginalItemId(items, item.itemId)) && !wasInDebt(items, item, decision))
     .filter((item) => !isChangeByDispute(item) || isOfEarlierDecision(item));
+}
+
+/**
+ * A prepayment is a part of all that the member is billed, whichever invoice it was set off against. So its reduction
+ * shrinks only if all bills together fall below it.
+ */
+function listBillsThatCount(items: Items, obligation: Obligation, decision: Decision): Item[] {
+  const isOnPrepayment = isPrepayment(findDebtId(items, decision));
+  return isOnPrepayment ? billsForSameThing(items, obligation) : listDecidedBills(items, obligation, decision);
 }
 
 /** Whether the item was posted after the decision, and reverses a credit from before the decision. */
