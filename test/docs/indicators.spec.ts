@@ -25,7 +25,7 @@ describe('docs/reference/indicators.md', () => {
   });
 
   it('has no computed figure that is not also asserted in a spec', () => {
-    const figures = examples.flatMap((example) => example.match(/\d+\.\d{6}|(?<![\d,])\d{4,}\.\d\d/g) ?? []);
+    const figures = examples.flatMap((example) => example.replaceAll(',', '').match(/\d+\.\d{6}|\d{4,}\.\d\d/g) ?? []);
     expect(figures.length).toBeGreaterThan(20);
     expect(figures.filter((figure) => !specs.includes(`'${figure}'`))).toEqual([]);
   });
