@@ -148,9 +148,9 @@ describe.each([
   ['the group', {}],
   ['a member', { owner: { kind: 'ENTERPRISE', enterpriseId: lender } as const }],
 ])('An unpaid use of a machine of %s on a monthly invoice', (_whose, owner) => {
-  function invoiced() {
-    const terms = { association: { salesTax: '0.2' }, tariff: { member: price('50'), taxRate: '0.2' }, ...owner };
-    const story = new AssetStory({ ...terms, rules: { ...monthly, associationFee: '0.1' } });
+  function invoiced(taxRate = '0.2', rules: object = monthly) {
+    const terms = { association: { salesTax: '0.2' }, tariff: { member: price('50'), taxRate }, ...owner };
+    const story = new AssetStory({ ...terms, rules: { ...rules, associationFee: '0.1' } });
     const bookingId = story.uses(1, tomorrow(8), tomorrow(10));
     return { story: story.at(february(3)), bookingId };
   }
@@ -187,5 +187,26 @@ describe.each([
     reduce(0)(story);
     const decisions = story.world.log.filter(({ type }) => type === 'DecisionInvoiced');
     expect(decisions.map((event) => findMemberInvoice(event)?.taxes)).toMatchObject([[{ rate: '0.07' }]]);
+  });
+
+  it.each([
+    ['0.2', '120', '0.07'],
+    ['0.2', '60', '0.07'],
+    ['0.07', '60', '0.2'],
+    ['0', '120', '0.2'],
+    ['0.2', '120', '0'],
+    ['0.2', '120', '0.2'],
+  ])('loses as much tax as a single bill if its increase is disputed: from %s to %s at %s', (former, amount, rate) => {
+    const [onInvoices, onSingleBill] = [monthly, {}].map((rules) => {
+      const { story } = invoiced(former, rules);
+      correctTo(amount, rate)(story);
+      const lineId = findDebt(story, -1)!;
+      const disputes = new Disputes(story);
+      const { action } = story.account(hirer).items.get(lineId)!;
+      const dispute = disputes.opens({ enterpriseId: hirer, lineId, action: action! });
+      disputes.decides(dispute, { amount: etb(story.openOn(hirer)[lineId]! / 100 - 5) });
+      return [story.owes(hirer), story.balance('tax'), story.balance('loss')];
+    });
+    expect(onInvoices).toEqual(onSingleBill);
   });
 });

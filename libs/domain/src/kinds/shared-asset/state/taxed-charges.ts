@@ -2,14 +2,37 @@
 import { Map } from 'immutable';
 import { partId } from '@jointly/kernel';
 import { describeHire } from '../../../billing/hire';
-import { calculateGrossAmounts } from '../../../invoices/decision-lines';
-import type { Asset, Booking } from './asset';
+import { calculateGrossAmounts, noteTaxedItem } from '../../../invoices/decision-lines';
+import type { RecordedSharedAssetEvent } from '../events';
+import type { Asset, Booking, UninvoicedUse } from './asset';
 
 type Bill = NonNullable<Booking['bill']>;
+type Invoiced = RecordedSharedAssetEvent<'UsesInvoiced'>['data'];
 
 /** Notes the tax of a use's new bill for its charges. `use.bill` is the earlier bill. */
 export function withTaxOfUse(asset: Asset, use: Booking, bill: Bill): Asset {
-  const chargeIds = bill.invoiceId ? listOwnCharges(use, bill) : listInvoicesAtWrongRate(use, bill);
+  return withTaxOfBill(asset, bill.invoiceId ? listOwnCharges(use, bill) : listInvoicesAtWrongRate(use, bill), bill);
+}
+
+/**
+ * Notes the tax of a monthly invoice. One that corrects a use's rate states the whole new tax beside only the rise of
+ * the price, so its own proportions would be wrong.
+ * @param uses the bills on this invoice
+ */
+export function withTaxOfInvoice(asset: Asset, invoiced: Invoiced, uses: readonly UninvoicedUse[]): Asset {
+  const { memberInvoice, enterpriseId } = invoiced;
+  const toChargeId = (billingId: string) => partId('charge', billingId, enterpriseId);
+  const noted = { ...asset, ...noteTaxedItem(asset, memberInvoice, toChargeId) };
+  const isOnEarlierInvoice = ({ bookingId }: UninvoicedUse) =>
+    asset.bookings.get(bookingId)?.billingId !== memberInvoice.billingId;
+  const atNewRate = uses.findLast(
+    (use) => use.replaces && use.replaces.taxRate !== use.taxRate && isOnEarlierInvoice(use),
+  );
+  const bill = atNewRate && asset.bookings.get(atNewRate.bookingId)?.bill;
+  return bill ? withTaxOfBill(noted, [toChargeId(memberInvoice.billingId)], bill) : noted;
+}
+
+function withTaxOfBill(asset: Asset, chargeIds: readonly string[], bill: Bill): Asset {
   if (chargeIds.length === 0 || bill.amount.minor === 0) return asset;
   const amounts = calculateGrossAmounts({ taxes: describeHire(bill, undefined).taxes, total: bill.amount });
   return { ...asset, taxedItems: (asset.taxedItems ?? Map()).merge(chargeIds.map((id) => [id, amounts] as const)) };

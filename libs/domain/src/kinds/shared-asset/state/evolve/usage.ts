@@ -4,19 +4,24 @@
 // the shared asset, and `tradedAt` is the day on which a bill counts in the books.
 import { omit } from 'es-toolkit';
 import { Map, Set } from 'immutable';
-import { ifSet, money, partId, type EventOf, type Instant } from '@jointly/kernel';
+import { ifSet, money, type EventOf, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
-import { noteTaxedItem } from '../../../../invoices/decision-lines';
 import { amendedBooking, withBooking } from '../bookings';
 import type { Asset, SharedAssetState } from '../asset';
-import { withTaxOfUse } from '../taxed-charges';
+import { withTaxOfInvoice, withTaxOfUse } from '../taxed-charges';
 import { billedTime, requireUsage } from '../usage';
 import { withoutFalseAlarm } from '../wear';
 import { withCorrectedReading } from '../readings';
 import type { RecordedSharedAssetEvent } from '../../events';
 import type * as usageEvents from '../../events/usage';
-import { addUninvoiced, changesAmounts, withNextInvoiceIssued, withRedatedQueue } from '../uninvoiced';
+import {
+  addUninvoiced,
+  changesAmounts,
+  usesOfNextInvoice,
+  withNextInvoiceIssued,
+  withRedatedQueue,
+} from '../uninvoiced';
 
 export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>> = {
   AssetHandedOver: (asset, { data }) => {
@@ -79,10 +84,8 @@ export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>
     const { bill } = getOrThrow(asset.bookings, data.bookingId);
     return bill ? amendedBooking(asset, data, { bill: { ...bill, billedBy } }) : asset;
   },
-  UsesInvoiced: (asset, { data }) => ({
-    ...withNextInvoiceIssued(asset, data.memberInvoice.billingId),
-    ...noteTaxedItem(asset, data.memberInvoice, (billingId) => partId('charge', billingId, data.enterpriseId)),
-  }),
+  UsesInvoiced: (asset, { data }) =>
+    withTaxOfInvoice(withNextInvoiceIssued(asset, data.memberInvoice.billingId), data, usesOfNextInvoice(asset)),
   BookingFeeCharged: (asset, { data }) => {
     const { chargeId, amount } = data;
     return amendedBooking(asset, data, { fee: { chargeId, amount } });
