@@ -73,12 +73,15 @@ export async function readActionSums(
 
 /**
  * Without a hidden loss, the sum would be too high. With it, subtraction would reveal one member's default. So such a
- * sum is withheld, and looks like one that has nothing to show.
+ * sum is withheld, and looks like one that has nothing to show. So is a loss beside a hidden gain, since it may be only
+ * the correction of that gain.
  */
 export function addUpShown(sums: readonly ActionSum[], currency: Currency): Money | null {
   const [shown, leftOut] = partition(sums, ({ isShown }) => isShown);
   const minor = sumMinor(shown);
-  return minor === 0 || sumMinor(leftOut) < 0 ? null : money(minor, currency);
+  const hidden = sumMinor(leftOut);
+  const isMisleading = hidden < 0 || (hidden > 0 && minor < 0);
+  return minor === 0 || isMisleading ? null : money(minor, currency);
 }
 
 /**

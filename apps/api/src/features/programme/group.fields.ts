@@ -11,13 +11,14 @@ import { addUpShown, readGroupQuarter } from './group-quarter';
 import { followsCluster, lastQuarterEnd, listQuartersSince } from './quarters';
 
 const nullIfNone = 'Null if there is nothing to show.';
-const nullIfFlattering = 'Null if it is zero, or if what is left out adds up to a loss.';
+const nullIfMisleading =
+  'Null if it is zero, or if what is left out adds up to a loss. A loss is null if a gain is left out, or if a part dates from before `startsAt`.';
 
 const groupShape = defineDocument('GroupResults', 'What members achieved together in up to four finished quarters.', {
   startsAt: described(instantSchema, 'The first moment of the first quarter.'),
   endsAt: described(instantSchema, 'The first moment after the last quarter.'),
-  saved: nullable(moneySchema, `The savings and gains that were recorded in these quarters. ${nullIfFlattering}`),
-  softSaved: nullable(moneySchema, `The estimates, which \`saved\` leaves out. ${nullIfFlattering}`),
+  saved: nullable(moneySchema, `The savings and gains that were recorded in these quarters. ${nullIfMisleading}`),
+  softSaved: nullable(moneySchema, `The estimates, which \`saved\` leaves out. ${nullIfMisleading}`),
   hasEarlierActions: described(
     Type.Boolean(),
     'Whether a part of these amounts dates from before `startsAt`, and was only recorded later.',
@@ -53,7 +54,9 @@ export const groupResults = defineField('Query', 'groupResults', {
     function addUp(measure: 'saved' | 'softSaved') {
       const sums = quarters.flatMap((quarter) => quarter[measure].sums);
       const amount = addUpShown(sums, currency);
-      return amount && { amount, hasEarlierActions: quarters.some((quarter) => quarter[measure].hasEarlierActions) };
+      const hasEarlierActions = quarters.some((quarter) => quarter[measure].hasEarlierActions);
+      // A correction stays in these quarters for longer than the saving that it lowers, and would read as a loss.
+      return !amount || (amount.minor < 0 && hasEarlierActions) ? null : { amount, hasEarlierActions };
     }
     const saved = addUp('saved');
     const softSaved = addUp('softSaved');
