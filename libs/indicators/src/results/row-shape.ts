@@ -92,7 +92,7 @@ export const resultRowShape = named(
     actions: described(count, 'The joint actions in which these enterprises did so.'),
     kept: described(
       ratioShape,
-      'Commitments met in full and on time, by due date. `Reliability.expected` weighs them by amount and age.',
+      'Commitments met in full and on time, by due date. They are judged at the association’s last event, so an overdue bill counts once anything more is recorded, or its days of grace end. `Reliability.expected` weighs them by amount and age.',
     ),
     account: nullable(accountShape, 'What members were billed and credited. Null for a viewer who sees only totals.'),
   }),
