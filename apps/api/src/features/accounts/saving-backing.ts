@@ -8,7 +8,7 @@ import { requireAssociation } from '../../core/queries/states';
 
 const backingShape = defineDocument(
   'SavingBacking',
-  'What shows that trades took place. The parts add up to `saved`.',
+  'What shows that trades took place. The parts add up to `saved`, and each lies between zero and it.',
   {
     inBooks: described(
       moneySchema,

@@ -76,6 +76,24 @@ describe('A record that saves 150, half of it for the first member,', () => {
   });
 });
 
+describe('A record that saves 150, beside one with a loss,', () => {
+  it.each([
+    { loss: 100, confirmed: 'loss', parts: [0, 0, 50], ofVersion6: [0, -50, 100] },
+    { loss: 100, confirmed: 'saving', parts: [0, 50, 0], ofVersion6: [0, 75, -25] },
+    { loss: 200, confirmed: 'loss', parts: [0, -50, 0], ofVersion6: [0, -100, 50] },
+    { loss: 200, confirmed: 'saving', parts: [0, 0, -50], ofVersion6: [0, 75, -125] },
+    { loss: 150, confirmed: 'loss', parts: [0, 0, 0], ofVersion6: [0, -75, 75] },
+  ])('has no part beyond the sum, if half of the $confirmed is confirmed and $loss are lost', async (given) => {
+    const saving = {};
+    const loss = { title: 'Salt', amount: etb(630 + given.loss), evidence: { ...paper, sha256: 'd'.repeat(64) } };
+    const [earlier, later] = given.confirmed === 'loss' ? [saving, loss] : [loss, saving];
+    const story = new RecordStory().records(earlier).records(later);
+    confirm(story);
+    expect(await readParts(story, undefined, 6)).toEqual(given.ofVersion6);
+    expect(await readParts(story)).toEqual(given.parts);
+  });
+});
+
 describe('The work for the backing', () => {
   afterEach(() => jest.restoreAllMocks());
 

@@ -23,6 +23,8 @@ export interface BackingRequest {
 
 /** Two shares of a saving, each from 0 to 1. The rest has only the officers' word. */
 type Shares = Record<'paid' | 'confirmed', number>;
+/** In minor units. What is `backed` is paid or confirmed. */
+type Sums = Record<'paid' | 'backed', number>;
 type FindShares = (line: ResultLine) => Shares;
 
 /** What the member would have paid or earned alone. Undefined for a line that compares nothing. */
@@ -129,6 +131,16 @@ async function readEvidence(rows: KnownRows, actionId: string) {
 const selectNotesOfVersion = (notes: Noted<BackingNote>[], version = Infinity): Noted<BackingNote>[] =>
   version > 6 ? notes : notes.map((note) => pick(note, ['id', 'enteredAt', 'paid', 'settled', 'confirmedAt']));
 
+/**
+ * Keeps each part between zero and the whole. If 150 are saved on the officers' word and 100 are lost in the books, the
+ * saving of 50 rests on the officers' word. Up to version 6 of the results, the parts were 150 and -100.
+ */
+function limitToSaving({ paid, backed }: Sums, saved: number, version = Infinity): Sums {
+  if (version <= 6) return { paid, backed };
+  const limit = (minor: number, from: number) => clamp(minor, Math.min(from, saved), Math.max(from, saved));
+  return { paid: limit(paid, 0), backed: limit(backed, limit(paid, 0)) };
+}
+
 /** Returns three amounts that add up to the saving of the lines. Null if too many rows would have to be read. */
 export async function splitByBacking({ lines, currency, mandates, version }: BackingRequest, rows: KnownRows) {
   const isOfOfficer = createOfficerTest(await rows.notes<Offices>(subjects.offices), mandates);
@@ -144,9 +156,11 @@ export async function splitByBacking({ lines, currency, mandates, version }: Bac
     sums.paid += paid;
     sums.backed += backed;
   }
+  const saved = addUpResults(lines, currency).saved.minor;
+  const { paid, backed } = limitToSaving(sums, saved, version);
   return {
-    inBooks: money(sums.paid, currency),
-    confirmedByMembers: money(sums.backed - sums.paid, currency),
-    officersWord: money(addUpResults(lines, currency).saved.minor - sums.backed, currency),
+    inBooks: money(paid, currency),
+    confirmedByMembers: money(backed - paid, currency),
+    officersWord: money(saved - backed, currency),
   };
 }
