@@ -1,7 +1,7 @@
 // The public interface of the domain library. Other libraries and the apps import only from here.
 export * from './accounts';
 export * from './accounts/lender-record';
-export * from './accounts/member-record/allowance';
+export * from './accounts/member-record/waivers';
 export * from './accounts/commands/evidence';
 export type { Waiver } from './accounts/rules/waiver';
 export { isPrepayment } from './accounts/state/item-ids';

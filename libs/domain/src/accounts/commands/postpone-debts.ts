@@ -12,7 +12,7 @@ import { daysAfterClosure } from '../../party-states/association/closures';
 import type { LeavingEvent } from '../../party-states/association/leaving';
 import { endOfDueDay } from '../due-day';
 import { partySchema, type AccountEvent } from '../events';
-import { sumShown } from '../member-record/time-to-pay';
+import { sumShown } from '../member-record/shown-amounts';
 import { currentDueDate, type AccountState, type OpenAccount } from '../state/account';
 import { openItems } from '../state/balances';
 import { itemsWithLoss } from '../state/items';

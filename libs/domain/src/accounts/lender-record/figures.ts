@@ -20,7 +20,7 @@ import { isLeadingBill, isOwnUse, isUnbilled } from '../member-record/commitment
 import type { Counting } from '../member-record/counting';
 import { listParts, type DebtPart } from '../member-record/debt-parts';
 import { isDebtExcused } from '../member-record/excuses';
-import { isSettledLate, withCalendarDays, type Amount } from '../member-record/time-to-pay';
+import { isSettledLate, type Amount } from '../member-record/amount';
 import { netDebt } from '../state/balances';
 import { isPrepayment } from '../state/item-ids';
 import type { AccountState, Item, OpenAccount } from '../state/account';
@@ -60,7 +60,7 @@ function toParts(debtPart: DebtPart, billedAt: Instant, now: Instant, counting: 
   return amounts.map((amount) => {
     const until = amount.settledAt ?? now;
     const isWaiting = isUnconfirmed && (!countsAfter || until <= countsAfter);
-    const lateAfter = isWaiting ? now : withCalendarDays(amount, counting, until).lateAfter;
+    const lateAfter = isWaiting ? now : counting.withCalendarDays(amount, until).lateAfter;
     return { ...amount, billedAt, isUnconfirmed, lateAfter };
   });
 }

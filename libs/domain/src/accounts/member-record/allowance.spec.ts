@@ -18,7 +18,7 @@ import {
   withGoodRecord,
 } from '../../testing';
 import type { World } from '../../testing';
-import { amountPaidAhead, computeWaiver } from './allowance';
+import { amountPaidAhead, computeWaiver } from './waivers';
 import type { Waiver } from '../rules/waiver';
 import { getCounting } from './counting';
 

@@ -3,7 +3,7 @@ import { startOfDate } from '../../parts/time-zone';
 import { findMidday } from '../due-day';
 import { withoutClosedDays } from './closed-days';
 import { getCounting } from './counting';
-import { withCalendarDays } from './time-to-pay';
+import { withCalendarDays } from './calendar';
 
 describe.each(['Europe/Berlin', 'America/Santiago', 'Africa/Addis_Ababa'])('In %s', (timeZone) => {
   const counting = getCounting(timeZone);

@@ -2,8 +2,9 @@
 import { daysBefore, earliest, later, millisecondsBetween, type Instant } from '@jointly/kernel';
 import { allowForClosures, type Closure } from '../../party-states/association/closures';
 import type { OpenAccount } from '../state/account';
+import type { Amount } from './amount';
+import { findEndOfDay } from './calendar';
 import type { Counting } from './counting';
-import { findEndOfDay, type Amount } from './time-to-pay';
 
 /** Lists the closures that began after a due date. A bill that was not due yet got a new due date instead. */
 export const listClosuresSince = ({ closures = [] }: OpenAccount, dueAt: Instant): Closure[] =>

@@ -9,20 +9,12 @@ import { settlingCredits } from '../state/balances';
 import { findChainId, firstBill as firstOfChain } from '../state/continued-bills';
 import { billsOfDebt } from '../state/debts';
 import { findStartOfCounting, isUnconfirmed, wasBillConfirmed } from '../state/records';
+import { isSettledLate, type Amount } from './amount';
 import { listClosuresSince, withoutClosedDays } from './closed-days';
 import type { Counting } from './counting';
 import { findReplaced, withTimeToPay } from './hidden-amounts';
 import { listFreedCredits, wasLoweredUnpaid, withTimeBeforeLowering } from './lowered-bills';
-import {
-  dateSettlement,
-  findCountedDueDate,
-  findFirstDeadline,
-  findOwnDueDate,
-  isSettledLate,
-  withCalendarDays,
-  withReversalsDate,
-  type Amount,
-} from './time-to-pay';
+import { findOwnDueDate, withReversalsDate } from './time-to-pay';
 
 /** What is due of a debt on one date. */
 export interface DebtPart {
@@ -52,7 +44,7 @@ const stands = ({ left }: Item): boolean => left > 0;
 
 /** Lists the parts of these bills, the earliest first. */
 export function listParts(account: OpenAccount, allBills: readonly Item[], counting: Counting): DebtPart[] {
-  const findDueDate = (bill: Item) => findCountedDueDate(account.items, bill, counting);
+  const findDueDate = (bill: Item) => counting.findDueDate(account.items, bill);
   const dueDates = uniq(allBills.filter(stands).flatMap((bill) => findDueDate(bill) ?? [])).sort();
   return dueDates.flatMap((dueAt) => {
     const billsOfDate = allBills.filter((bill) => findDueDate(bill) === dueAt);
@@ -89,7 +81,7 @@ function toPart(account: OpenAccount, billsOfDate: readonly Item[], dueAt: Insta
     minor: sumBy(bills, ({ left }) => left),
     unsigned: sumUnsigned(account, bills),
     amounts: listAmounts(account, billsOfDate, dueAt, counting).map((amount) =>
-      withCalendarDays(withoutClosedDays(amount, closures, counting), counting),
+      counting.withCalendarDays(withoutClosedDays(amount, closures, counting)),
     ),
   };
 }
@@ -101,12 +93,12 @@ function toPart(account: OpenAccount, billsOfDate: readonly Item[], dueAt: Insta
  */
 function listAmounts(account: OpenAccount, bills: readonly Item[], dueAt: Instant, counting: Counting): Amount[] {
   const firstBill = orThrow(bills[0], 'the first bill with a due date');
-  const deadline = findFirstDeadline(account.items, firstBill, dueAt, counting);
+  const deadline = counting.findFirstDeadline(account.items, firstBill, dueAt);
   const settled = bills.flatMap((bill) =>
     settlingCredits(account, bill).map(({ credit, minor }): Amount => {
       if (credit.kind === 'WRITE_OFF') return { minor, by: credit, ...deadline };
       const replaced = findReplaced(account.items, credit, bills);
-      return { minor, by: credit, replaced, settledAt: dateSettlement(credit, bill, counting), ...deadline };
+      return { minor, by: credit, replaced, settledAt: counting.dateSettlement(credit, bill), ...deadline };
     }),
   );
   const open = sumBy(bills, (bill) => bill.open);
@@ -120,7 +112,7 @@ function listAmounts(account: OpenAccount, bills: readonly Item[], dueAt: Instan
     minor,
     by: credit,
     isFreed: true,
-    settledAt: dateSettlement(credit, firstBill, counting),
+    settledAt: counting.dateSettlement(credit, firstBill),
     ...deadline,
   }));
   return withTimeToPay([...amounts, ...freed], shownBills, deadline.lateAfter, counting)

@@ -10,16 +10,10 @@ import { clamp, partition, sortBy, sumBy, uniq } from 'es-toolkit';
 import { later, latest, sumMinor, type Instant } from '@jointly/kernel';
 import type { Item, Items } from '../state/account';
 import { replacedReversalId } from '../state/item-ids';
+import { isSettledLate, type Amount } from './amount';
+import { findEndOfDay, findEndOfWeek, findWeekBefore } from './calendar';
 import type { Counting } from './counting';
-import {
-  findEndOfDay,
-  findEndOfWeek,
-  findWeekBefore,
-  isSettledLate,
-  listReopenings,
-  sumShown,
-  type Amount,
-} from './time-to-pay';
+import { listReopenings, sumShown } from './shown-amounts';
 
 /** The postings of one correction reach the account within this time. */
 const postingDelayMs = 3_600_000;

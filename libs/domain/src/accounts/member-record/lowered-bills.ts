@@ -15,7 +15,7 @@ import { billsOfChain } from '../state/continued-bills';
 import { isPrepayment } from '../state/item-ids';
 import { itemsOfAction, itemsOfDecisions } from '../state/items';
 import type { Counting } from './counting';
-import { dateSettlement, findOwnDueDate } from './time-to-pay';
+import { findOwnDueDate } from './time-to-pay';
 
 /** Lists how the corrections of these items changed matches, each change with the `nth` of its correction. */
 const listChangesByCorrections = (items: Items, candidates: readonly Item[], correctedIds: readonly string[]) =>
@@ -75,7 +75,7 @@ export function wasLoweredUnpaid(account: OpenAccount, bill: Item, counting: Cou
     bills.some(({ itemId }) => itemId === undoes),
   );
   const paidInTime = listFreedCredits(account, bills, counting).filter(
-    ({ credit }) => dateSettlement(credit, bill, counting) <= counting.lateAfter(dueAt),
+    ({ credit }) => counting.dateSettlement(credit, bill) <= counting.lateAfter(dueAt),
   );
   const billedOrDecided = sumBy([...bills, ...decisions], ({ left }) => left);
   return billedOrDecided + sumMinor(paidInTime) < bill.minor;

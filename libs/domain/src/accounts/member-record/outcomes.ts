@@ -26,7 +26,7 @@ import { isOfRecord } from '../chart';
 import type { Item, OpenAccount } from '../state/account';
 import type { Counting } from './counting';
 import { listParts, type DebtPart } from './debt-parts';
-import type { Amount } from './time-to-pay';
+import type { Amount } from './amount';
 
 type Observation = Pick<Discharge, 'outcome' | 'observedAt' | 'paidAt' | 'lateAfter' | 'unpaid'>;
 type ObservedPart = Observation & { readonly minor: number };

@@ -5,7 +5,7 @@ import { ifSet, type Money } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { endOfDueDay } from '../due-day';
 import type { NewItem } from '../events';
-import { sumShown } from '../member-record/time-to-pay';
+import { sumShown } from '../member-record/shown-amounts';
 import { currentDueDate, reversalChain, type Entered, type Items, type OpenAccount } from '../state/account';
 import { settlingCredits } from '../state/balances';
 import { partsOfBill } from '../state/continued-bills';

@@ -1,4 +1,4 @@
-// What a joint action records when a member with a good record need not pay ahead. `allowance.ts` computes it.
+// What a joint action records when a member with a good record need not pay ahead. `member-record/waivers.ts` computes it.
 import { Type, type Static } from '@sinclair/typebox';
 import { Map } from 'immutable';
 import { described, optional, type EnterpriseId } from '@jointly/kernel';

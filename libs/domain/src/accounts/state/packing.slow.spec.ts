@@ -4,7 +4,7 @@ import { allValues, PackedMap, unpackedOf } from '../../framework/packed-map';
 import { defaultRules } from '../../party-states/association/rules';
 import { etb, idIn, memberId, morning, Story, World, isLongRun, type Answer } from '../../testing';
 import { account, PostObligation } from '..';
-import { computeWaiver } from '../member-record/allowance';
+import { computeWaiver } from '../member-record/waivers';
 import { Histories, step } from '../any-history.fixture';
 import { totalAdvanced, freeReserve, hasDocument } from './balances';
 import { allItems } from './items';

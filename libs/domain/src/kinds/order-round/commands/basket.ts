@@ -12,7 +12,7 @@ import {
   type Instant,
   type Refusal,
 } from '@jointly/kernel';
-import { waiverFields, withAccount } from '../../../accounts/member-record/allowance';
+import { waiverFields, withAccount } from '../../../accounts/member-record/waivers';
 import {
   determineConsent,
   isWithinMandate,

@@ -1,7 +1,7 @@
 // An order round that is not ordered yet switches to newer prices of its supply agreement. Lower prices apply at once.
 // A basket line that costs more becomes a "waiting line", which counts only if its member accepts the new price.
 import { accept, Decimal, described, refuse } from '@jointly/kernel';
-import { withAccount } from '../../../accounts/member-record/allowance';
+import { withAccount } from '../../../accounts/member-record/waivers';
 import { coordinatorsOnly, isWithinMandate, requiresMembership, type MemberLookups } from '../../../authority';
 import { requireExisting } from '../../../framework/existing';
 import { findFirstRefusal } from '../../../framework/first-refusal';

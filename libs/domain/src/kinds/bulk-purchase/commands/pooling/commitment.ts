@@ -1,7 +1,7 @@
 // After the award, each member commits to a quantity and names the highest landed price that it will pay. A landed
 // price includes freight and all other charges.
 import { accept, quantityToDecimal } from '@jointly/kernel';
-import { waiverFields, withAccount } from '../../../../accounts/member-record/allowance';
+import { waiverFields, withAccount } from '../../../../accounts/member-record/waivers';
 import { isByPhone, requiresMembership, type OnBehalf } from '../../../../authority';
 import { amountRoundedDown, exactAmount } from '../../../../framework/price';
 import { frozenBaselines } from '../../state/baseline';

@@ -4,7 +4,7 @@
 // confirmed it, it is carried out.
 import { omit } from 'es-toolkit';
 import { accept, daysAfter, optional, quantitySchema, lookUpFurther, type Command } from '@jointly/kernel';
-import { waiverFields, withAccount } from '../../../../accounts/member-record/allowance';
+import { waiverFields, withAccount } from '../../../../accounts/member-record/waivers';
 import type { AccountState } from '../../../../accounts/state/account';
 import { getRules, type MemberLookups } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
