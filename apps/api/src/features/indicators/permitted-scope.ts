@@ -1,6 +1,4 @@
 // Which figures a viewer may see. A person sees totals through a role (`seesTotals`), or through an audit permit.
-// `isAuditing` means that the permit covers the joint action or the book that is read. The permit's period then applies,
-// even if the person has a role too.
 import type { Participation } from '@jointly/indicators';
 import { earliest, ifSet, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { Scope } from '@jointly/read-models';
@@ -10,6 +8,13 @@ import { forbidden } from '../../core/http/fault';
 import type { Viewer } from '../../core/rights/viewer';
 import { requireCluster, findClusterScope } from '../programme/cluster-actions';
 import type { ScopeArgs } from './scope.args';
+
+/**
+ * Whether the viewer reads as an auditor, so that the permit's period applies. That is so if the person has no role that
+ * sees totals, or if the permit covers the joint action or the book that is read (`isAuditing`).
+ */
+const readsByPermit = ({ permit, seesTotals, isAuditing }: Viewer): boolean =>
+  permit !== undefined && (isAuditing || !seesTotals);
 
 /**
  * Checks the viewer's rights, and returns the scope, which says whose figures are added up. The figures of one
@@ -27,8 +32,7 @@ export async function requireScope(person: Viewer, args: ScopeArgs, models: Read
     ...(actionId && { action: actionId }),
   };
   // Auditors see the period that their permit covers, and `inspect` records what they look at.
-  const hasOnlyPermit = viewer.permit && !viewer.seesTotals;
-  if (viewer.isAuditing || hasOnlyPermit) {
+  if (readsByPermit(viewer)) {
     const { start } = await inspect(viewer, { at: 'FIGURES', about: actionId ?? clusterId ?? enterpriseId }, models);
     return { ...scope, ...ifSet({ start }) };
   }
@@ -50,10 +54,8 @@ export async function requireWholeRecord(viewer: Viewer, enterpriseId: string, m
 }
 
 /** Returns the end of an auditor's permit, after which everything is hidden. Undefined if no permit applies. */
-function findPermitEnd({ permit, seesTotals, isAuditing }: Viewer): Instant | undefined {
-  const seesTotalsByRole = seesTotals && !isAuditing;
-  return seesTotalsByRole ? undefined : permit?.scope.end;
-}
+const findPermitEnd = (viewer: Viewer): Instant | undefined =>
+  readsByPermit(viewer) ? viewer.permit?.scope.end : undefined;
 
 /** The moment itself, or the end of the viewer's permit if that is earlier. */
 export function limitToPermit(viewer: Viewer, moment: Instant): Instant {
@@ -72,9 +74,7 @@ export const visibleFigure = <Figure extends Participation>(
   figure: Figure,
 ): Figure => {
   const isAboutOneEnterprise = enterprise !== undefined;
-  // With a role that sees totals, the figure has all times, whatever period the permit names.
-  const isLimitedToPermit = viewer.isAuditing || (viewer.permit && !viewer.seesTotals);
   const hasFullPermit = viewer.permit && isFull(viewer.permit.scope);
-  const maySeeMembers = viewer.seesMembers || isLimitedToPermit || hasFullPermit || isAboutOneEnterprise;
+  const maySeeMembers = viewer.seesMembers || readsByPermit(viewer) || hasFullPermit || isAboutOneEnterprise;
   return { ...figure, members: maySeeMembers ? figure.members : [] };
 };
