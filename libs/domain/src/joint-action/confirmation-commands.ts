@@ -1,8 +1,10 @@
+// A member without a phone signs a form, such as an order for 200 kg, and a coordinator enters it. That command does not
+// take effect at once. It waits in the joint action until a second person has compared it with the form, and confirms or
+// rejects it. Events and fields call such a waiting command a "word", as in "the member gave its word".
 import {
   accept,
   described,
   firstRefusal,
-  indexBy,
   orThrow,
   type AnyCommandDefinition,
   type Command,
@@ -16,75 +18,83 @@ import { noSuch } from '../framework/refusals';
 import { enterpriseIdSchema, idSchema, objectionSchema, type FieldValues } from '../framework/schemas';
 import type { commandsOn, ActionRule } from './commands-on';
 
-/** Names of events and fields call a command that was recorded from a signed paper a "word". */
-const recordFields = {
+const wordFields = {
   wordId: described(idSchema, 'The record.'),
   enterpriseId: described(
     enterpriseIdSchema,
     'The enterprise on whose behalf this is done. A delegate needs its mandate.',
   ),
 };
-type RecordIds = FieldValues<typeof recordFields>;
+type WordIds = FieldValues<typeof wordFields>;
 
-/** A joint action. `words` has the recorded commands that wait for confirmation, each with its input as `said`. */
-interface HasUnconfirmedCommands {
+/** A joint action. `words` has the commands that wait, each with its input as `said`. */
+interface ActionWithWords {
   readonly status: string;
   readonly words: UnconfirmedCommands;
 }
 
+/** Restores the command that waits, as if the confirming person sent it now, and finds its definition. */
+function restoreCommand(
+  definitions: readonly AnyCommandDefinition[],
+  action: ActionWithWords,
+  confirmation: Command<WordIds>,
+) {
+  const confirmed = getOrThrow(action.words, confirmation.data.wordId);
+  const definition = definitions.find(({ type }) => type === confirmed.command);
+  // Because of `confirmed`, the command's rules ask for neither a mandate of the sender nor the signed form.
+  const data = { ...confirmed.said, confirmed } as unknown as Command['data'];
+  return {
+    definition: orThrow(definition, 'the definition of the waiting command'),
+    command: { ...confirmation, data },
+  };
+}
+
+/** Finds who entered the waiting command. That person can't confirm it. */
+function findProposal({ words }: ActionWithWords, { wordId, enterpriseId }: WordIds) {
+  const word = words.get(wordId);
+  return word?.enterpriseId === enterpriseId ? { by: word.recordedBy } : noSuch('proposal');
+}
+
 /**
- * Makes the commands by which another person decides on a member's command that a coordinator recorded from a signed
- * paper. Once confirmed, the command is decided as if it were sent now.
+ * Makes the two commands of a kind of joint action that confirm and reject a waiting command.
  * @param kind the stream's category with a capital letter, such as "BulkPurchase"
  * @param approval the function of that name that `commandsOn` returned for the kind
- * @param definitions the commands that can be recorded from a paper
+ * @param definitions the commands that a coordinator can enter from a signed form
  * @param lookups the streams that their rules need
  */
-export function confirmationCommands<Action extends HasUnconfirmedCommands, E extends DomainEvent, Id extends string>(
+export function confirmationCommands<Action extends ActionWithWords, E extends DomainEvent, Id extends string>(
   kind: string,
   approval: ReturnType<typeof commandsOn<Action, E, Id>>['approval'],
   definitions: readonly AnyCommandDefinition[],
   lookups: (
-    command: Command<RecordIds & Readonly<Record<Id, string>>>,
+    command: Command<WordIds & Readonly<Record<Id, string>>>,
   ) => ReturnType<typeof withEnterprise> = withEnterprise,
 ): readonly AnyCommandDefinition[] {
-  const definitionsByType = indexBy(definitions, 'type');
-  /** Restores the command that was recorded, as if the confirming person sent it. */
-  function restoreCommand({ words: waitingRecords }: Action, confirmation: Command<RecordIds>) {
-    const confirmed = getOrThrow(waitingRecords, confirmation.data.wordId);
-    // Because of `confirmed`, the command's rules ask for neither a mandate of the actor nor the paper.
-    const data = { ...confirmed.said, confirmed } as unknown as Command['data'];
-    const definition = orThrow(definitionsByType.get(confirmed.command), 'the definition of the recorded command');
-    return { definition, command: { ...confirmation, data } };
-  }
-  const isStillPossible: ActionRule<Action, RecordIds, MemberLookups> = (action, confirmation, known) => {
-    const { definition, command } = restoreCommand(action, confirmation);
+  const meetsItsOwnRules: ActionRule<Action, WordIds, MemberLookups> = (action, confirmation, known) => {
+    const { definition, command } = restoreCommand(definitions, action, confirmation);
     return firstRefusal(definition.policies, command, action, known);
   };
   const commands = approval({
-    fields: recordFields,
+    fields: wordFields,
     lookups: withEnterprise,
     allowed: [mayConfirmRecorded],
-    // The recorded command's own rules decide whether it is possible after the joint action has ended. Rejecting the
-    // record is always possible, so that it does not wait for ever.
+    // The waiting command's own rules decide whether it is possible after the joint action has ended. Rejecting it
+    // is always possible, so that it does not wait for ever.
     allowedWhenClosed: true,
-    findProposal: ({ words: waitingRecords }, { wordId, enterpriseId }) => {
-      const record = waitingRecords.get(wordId);
-      return record?.enterpriseId === enterpriseId ? { by: record.recordedBy } : noSuch('proposal');
-    },
+    findProposal,
     approve: {
       type: `Confirm${kind}Word`,
       description:
         'Another person confirms what a coordinator recorded from a member’s signed paper. From then on it is binding.',
       lookups,
-      // The recorded command is decided now, so it needs the streams that it would look up itself.
+      // The waiting command is decided now, so it needs the streams that it would look up itself.
       lookupsOf: (action, association, data) =>
         Object.fromEntries(
           definitions.flatMap((definition) => Object.entries(definition.lookupsOf?.(action, association, data) ?? {})),
         ),
-      rules: [isStillPossible],
+      rules: [meetsItsOwnRules],
       decide: (confirmation, action, known: MemberLookups) => {
-        const { definition, command } = restoreCommand(action, confirmation);
+        const { definition, command } = restoreCommand(definitions, action, confirmation);
         return definition.decide(command, action, known) as Decision<E | PaperEvent>;
       },
     },

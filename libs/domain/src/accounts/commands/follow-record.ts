@@ -1,9 +1,9 @@
-// Updates an account after a change of a "record", which is a joint action that was entered afterwards. The items get
-// the record's corrected day and invoice number, and the account notes whether the member has confirmed or objected.
-// Amounts change by `PostObligation`. This command reads the record's present state, so repeating it changes nothing.
+// Brings an account up to date with a "record", which is a joint action that was entered after it happened.
 //
-// A member can have two kinds of item for a record: its share, and its "outlay". The outlay is a credit for what it
-// paid to the supplier for the group. `paidBy` lists these members.
+// Suppose that a purchase was recorded for 3 May, and is then corrected to 30 April. The member's bill is taken back on
+// 3 May, and posted again on 30 April. The account also notes whether the member has confirmed its share or objected.
+// Changes of amounts are not made here, but by `PostObligation`. The command reads the record's present state, so
+// repeating it changes nothing.
 import { accept, ifSet, money, partId, type Instant, type StreamState } from '@jointly/kernel';
 import { recordedActionStream } from '../../framework/streams';
 import { isPartConfirmed, type AnsweredPart } from '../../joint-action/record-confirmation';
@@ -19,29 +19,36 @@ import { originalsForSameThing } from '../state/same-thing';
 import { systemCommand } from './system-command';
 import { isOutlay, outlayPart } from '../chart';
 
-interface Version {
+/** What this command needs of a record, as it stands after its last correction. */
+interface RecordVersion {
+  /** `BILLED` if the money goes through the association's books. */
   readonly settlement: string;
   readonly happenedAt: Instant;
   readonly supplierId?: string;
+  /** The number of the supplier's invoice. */
   readonly reference?: string;
+  /** The members that paid the supplier for the group. Each gets a credit for that, which is called its outlay. */
   readonly paidBy?: readonly { readonly enterpriseId: string }[];
+  /** The members' shares. */
   readonly parts: readonly (AnsweredPart & { readonly enterpriseId: string })[];
 }
-type RecordLookups = { readonly record: StreamState<{ readonly current?: Version }> };
+type RecordLookups = { readonly record: StreamState<{ readonly current?: RecordVersion }> };
 
 type Details = { readonly datedAt: Instant; readonly document?: string };
 
-const findPart = (version: Version | undefined, { id }: Party) =>
+const findPart = (version: RecordVersion | undefined, { id }: Party) =>
   version?.parts.find(({ enterpriseId }) => enterpriseId === id);
 
 /** Finds the right day and invoice number for the party's items. Undefined if the record no longer bills the party. */
-function findDetails(version: Version | undefined, party: Party, action: Action): Details | undefined {
+function findDetails(version: RecordVersion | undefined, party: Party, action: Action): Details | undefined {
   if (version?.settlement !== 'BILLED') return undefined;
   const { happenedAt: datedAt, supplierId, reference: document, paidBy = [] } = version;
   if (isOutlay({ action }))
     return paidBy.some(({ enterpriseId }) => enterpriseId === party.id) ? { datedAt } : undefined;
-  if (party.id === supplierId && paidBy.length === 0) return { datedAt, ...ifSet({ document }) };
-  return party.kind === 'BOOK' || findPart(version, party) ? { datedAt } : undefined;
+  const isSupplierPaidFromBooks = party.id === supplierId && paidBy.length === 0;
+  if (isSupplierPaidFromBooks) return { datedAt, ...ifSet({ document }) };
+  const isOwnAccountOfBook = party.kind === 'BOOK';
+  return isOwnAccountOfBook || findPart(version, party) ? { datedAt } : undefined;
 }
 
 /** Takes an item back on its own day, and posts it again. It keeps its debt, its due date and what settled it. */
@@ -60,15 +67,18 @@ function postAgain(postings: Postings, item: Item, details: Details): void {
   postings.post({ itemId, kind: 'OBLIGATION', amount, ...kept, ...details }, settlingIds);
 }
 
+/** Posts each item of the record again whose day or invoice number is outdated. */
 function restateItems(postings: Postings, action: Action, details: Details): void {
   const items = originalsForSameThing(postings.account.items, { action });
   const isOutdated = ({ datedAt, document }: Item) => datedAt !== details.datedAt || document !== details.document;
   // The latest item shows whether this was done already. An older bill keeps its day if a dispute restores it later.
   if (!items.slice(-1).some(isOutdated)) return;
-  for (const item of items) if (item.left > 0 && isOutdated(item)) postAgain(postings, item, details);
+  const standingItems = items.filter(({ left }) => left > 0);
+  for (const item of standingItems.filter(isOutdated)) postAgain(postings, item, details);
 }
 
-function answerEvents(account: OpenAccount, action: Action, part: AnsweredPart | undefined): AccountEvent[] {
+/** Notes the member's answer to its share, if the account has another one. */
+function noteAnswer(account: OpenAccount, action: Action, part: AnsweredPart | undefined): AccountEvent[] {
   const isConfirmed = isPartConfirmed(part);
   const isObjected = part?.answer === 'OBJECTED';
   const wasConfirmed = account.confirmedRecords?.has(action.id) ?? false;
@@ -94,7 +104,8 @@ export const FollowRecord = systemCommand({
       if (details) restateItems(postings, shareOrOutlay, details);
     }
     const events = withLossDates(postings, now);
-    if (originalsForSameThing(account.items, { action }).length === 0) return accept(...events);
-    return accept<AccountEvent>(...events, ...answerEvents(account, action, findPart(record.state.current, party)));
+    const hasShare = originalsForSameThing(account.items, { action }).length > 0;
+    if (!hasShare) return accept(...events);
+    return accept<AccountEvent>(...events, ...noteAnswer(account, action, findPart(record.state.current, party)));
   },
 });
