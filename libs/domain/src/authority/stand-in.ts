@@ -7,6 +7,7 @@ import { omit, uniq } from 'es-toolkit';
 import type { Set } from 'immutable';
 import {
   firstRefusal,
+  isAllowed,
   optional,
   type AnyCommandDefinition,
   type Command,
@@ -71,7 +72,7 @@ function findStandIn(step: AnyCommandDefinition, command: Command, state: State,
   const member = known.standIn?.state;
   const isDelegate = member && isDelegateOfAnother(member, command);
   const isInAssociationBook = known.association && !known.owner;
-  const keepsBooks = isInAssociationBook && requiresBookkeeperRole(command, state, known) === undefined;
+  const keepsBooks = isInAssociationBook && isAllowed(requiresBookkeeperRole(command, state, known));
   if (!isDelegate && !keepsBooks) return undefined;
 
   const officers = [...listOfficers(known, now), ...(state.custodians ?? [])];

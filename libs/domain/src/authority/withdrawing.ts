@@ -1,6 +1,13 @@
 // Lets a proposer withdraw their own proposal, by sending the command that rejects it. The rules about who may be the
 // second person are waived for the proposer, since a proposal has no effect yet.
-import { systemActor, type AnyCommandDefinition, type Command, type PersonId, type Refusal } from '@jointly/kernel';
+import {
+  isAllowed,
+  systemActor,
+  type AnyCommandDefinition,
+  type Command,
+  type PersonId,
+  type Refusal,
+} from '@jointly/kernel';
 import { actsFor } from '../party-states/enterprise/state';
 import type { AssociationLookups, EnterpriseLookups } from './parties';
 import { requiresBookkeeperRole } from './roles';
@@ -51,8 +58,7 @@ export function withWithdrawal(reject: AnyCommandDefinition): AnyCommandDefiniti
     if (isStillInvolved(proposer, command, state, known)) return proposer === command.actor;
     // The proposer has left. A sender who only lacks the deciding role may reject, if they keep the books.
     if (refusal.code !== 'NOT_PERMITTED') return false;
-    const keepsBooks = requiresBookkeeperRole(command, state, known) === undefined;
-    return keepsBooks;
+    return isAllowed(requiresBookkeeperRole(command, state, known));
   }
   return {
     ...reject,

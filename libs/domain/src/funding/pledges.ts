@@ -62,8 +62,8 @@ const canBeWithdrawn: FundRule<unknown, MemberLookups> = (fund, command, known) 
   if (isOpen) return undefined;
   const areContributionsFinal = finalContributionsRefusal(fund, funding) !== undefined;
   if (areContributionsFinal) return refusal('FUNDING_CLOSED');
-  const actedForMember = notInOwnMatter(fund, command, known) !== undefined;
-  return actedForMember ? refusal('FUNDING_CLOSED') : undefined;
+  const ownMatterRefusal = notInOwnMatter(fund, command, known);
+  return ownMatterRefusal ? refusal('FUNDING_CLOSED') : undefined;
 };
 
 export const WithdrawPledge = memberFundingCommand({

@@ -1,7 +1,7 @@
 // Moving an entry from the wrong member to the right one. An officer records the right member's signed paper, and
 // another person confirms it. List such a command in the kind's `confirmationCommands`.
 import { omit } from 'es-toolkit';
-import { accept, described, lookUpFurther, type Command, type PersonId, type Policy } from '@jointly/kernel';
+import { accept, described, isAllowed, lookUpFurther, type Command, type PersonId, type Policy } from '@jointly/kernel';
 import {
   isNotClusterAgent,
   listOfficers,
@@ -50,7 +50,7 @@ const isImpartialOfficer: MovePolicy = (command, state, known) => {
   if (!actsForEither(actor)) return undefined;
   if (isConfirming) return refusal('OWN_MATTER');
   const hasRecordingRole = (officer: PersonId) =>
-    requiresRecordingRole({ ...command, actor: officer }, state, known) === undefined;
+    isAllowed(requiresRecordingRole({ ...command, actor: officer }, state, known));
   const couldRecord = (officer: PersonId) => !actsForEither(officer) && hasRecordingRole(officer);
   return listOfficers(known, now).some(couldRecord) ? refusal('OWN_MATTER') : undefined;
 };

@@ -1,6 +1,14 @@
 // Who may make, answer and close a suggestion, and what it may say. A member suggests a joint action, such as buying
 // sugar together, and others answer whether they are interested.
-import { daysAfter, type EnterpriseId, type Instant, type Policy, type Quantity, type Refusal } from '@jointly/kernel';
+import {
+  daysAfter,
+  isAllowed,
+  type EnterpriseId,
+  type Instant,
+  type Policy,
+  type Quantity,
+  type Refusal,
+} from '@jointly/kernel';
 import { enterpriseRefusal, roleRefusal, type ActorAndTime, type MemberLookups } from '../authority';
 import { requireExisting } from '../framework/existing';
 import type { ByEnterprise } from '../framework/lookups';
@@ -75,7 +83,7 @@ export function hasLeftSince(enterprise: EnterpriseState, since: Instant): boole
 export const isAuthorOrOfficer: Rule<AboutSuggestion> = (command, state, known) => {
   const suggestion = state.suggestions.get(command.data.suggestionId);
   if (suggestion?.enterpriseId !== command.data.enterpriseId) return noSuchSuggestion;
-  const isAuthor = isOwnDelegate(command, state, known) === undefined;
+  const isAuthor = isAllowed(isOwnDelegate(command, state, known));
   if (isAuthor) return undefined;
   return roleRefusal(known.association.state, command, ['COORDINATOR', 'TREASURER'], 'its author', [
     suggestion.clusterId,

@@ -83,6 +83,9 @@ export type Policy<Data, State, Lookups> = (
   known: Lookups,
 ) => Refusal | undefined;
 
+/** Turns the answer of a rule into a yes or no. Without it, `if (mayApprove(…))` would mean "if it is refused". */
+export const isAllowed = (refusal: Refusal | undefined): boolean => refusal === undefined;
+
 /** The refusal of the first rule that is not met. */
 export function firstRefusal<Data, State, Lookups>(
   policies: readonly Policy<Data, State, Lookups>[],

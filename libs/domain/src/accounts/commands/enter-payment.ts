@@ -178,7 +178,8 @@ export const EnterPayment = accountCommand<typeof paymentFields, PartyLookups & 
   ],
   decide: (command, state, known) => {
     const { id, now, data } = command;
-    const isForOwnFirm = isNotOwnAccount(command, state, known) !== undefined;
+    const ownAccountRefusal = isNotOwnAccount(command, state, known);
+    const isForOwnFirm = ownAccountRefusal !== undefined;
     const { advanceFor: action, isPartOfRow, ...paymentInput } = omit(data, ['obligationId', 'furtherObligationIds']);
     const { direction, amount, ...payment } = omit(paymentInput, ['formerParty', 'through', 'bankAccount']);
     const against = accountOfPlace(data);

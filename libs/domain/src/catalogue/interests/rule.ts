@@ -83,10 +83,10 @@ export function withInterestRule(definition: AnyCommandDefinition): AnyCommandDe
 
   /** Refuses an officer with an interest, if an impartial one could send the command instead. */
   function leavesItToOthers(command: Command, state: object, known: AssociationLookups) {
-    const interestOf = findInterests(command, state, known);
-    const interest = interestOf(command.actor);
+    const interestRefusal = findInterests(command, state, known);
+    const interest = interestRefusal(command.actor);
     if (!interest || findProposer?.(state, command.data) === command.actor) return undefined;
-    const impartialOfficers = listOfficers(known, command.now).filter((officer) => !interestOf(officer));
+    const impartialOfficers = listOfficers(known, command.now).filter((officer) => !interestRefusal(officer));
     // The only impartial officer is needed for the approval, and so should not be the one who proposes.
     if (!isStep && impartialOfficers.length < 2) return undefined;
     const couldSendIt = (actor: PersonId) =>

@@ -27,7 +27,8 @@ export function previewDeal(draft: Command<Figures>, known: AssociationLookups):
   const limits = { maximumQuantity: figures.minimumQuantity, commitmentsCloseAt: daysAfter(now, 1) };
   const command: Command<Statement> = { ...draft, id: draftId, data: { ...figures, ...standIns, ...limits } };
   const absent = { status: 'ABSENT' } as const;
-  if (isValidStatement(command, absent, known)) return null;
+  const statementRefusal = isValidStatement(command, absent, known);
+  if (statementRefusal) return null;
   const purchase = withEvents(absent, termsEvents(command, absent, known), command);
   const schedule = figures.priceAlone && [{ from: '0', unitPrice: figures.priceAlone }];
   const salesTax = findOutputTax(purchase, getRules(known.association)) ?? null;

@@ -1,4 +1,4 @@
-import { systemActor } from '@jointly/kernel';
+import { isAllowed, systemActor } from '@jointly/kernel';
 import { getRules, type AssociationLookups, requiresRole } from '../../../authority';
 import { noSuch } from '../../../framework/refusals';
 import { refusal } from '../refusals';
@@ -35,7 +35,7 @@ export const canBeOpened: PurchaseRule = ({ tender }, { now }) => {
 export const undercutsNoKnownBid: PurchaseRule<{ readonly supplierId: string }> = (purchase, command, known) => {
   const { tender } = purchase;
   if (!areBidsSealed(tender)) return noOpenedBids(purchase, command, known);
-  const isOpeningTime = canBeOpened(purchase, command, known) === undefined;
+  const isOpeningTime = isAllowed(canBeOpened(purchase, command, known));
   const isOnPaper = isOpeningTime && tender.supplierIds.includes(command.data.supplierId);
   return isOnPaper ? undefined : bidsAreNotSealed(purchase, command, known);
 };

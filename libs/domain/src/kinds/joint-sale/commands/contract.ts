@@ -6,6 +6,7 @@ import {
   Decimal,
   described,
   ifSet,
+  isAllowed,
   newId,
   orThrow,
   recordAs,
@@ -105,9 +106,8 @@ function redoBillsAndAdvances(sale: Sale, command: Command<unknown>, known: Asso
   const { proposed, delegates } = sale;
   if (!proposed?.corrects) return [];
   const { id, now } = command;
-  // A policy returns a refusal, so undefined means that the person is allowed.
-  const recorders = [proposed.proposedBy, command.actor].filter(
-    (actor) => mayRecordResults({ ...command, actor }, sale, known) === undefined,
+  const recorders = [proposed.proposedBy, command.actor].filter((actor) =>
+    isAllowed(mayRecordResults({ ...command, actor }, sale, known)),
   );
   const mayBeBilled = ({ sentBy: by }: Lot) =>
     recorders.some((recorder) => !secondPersonRefusal(recorder, { by, delegates }));
@@ -124,7 +124,7 @@ const isImpartialIfAnyoneIs: SaleRule<unknown, AssociationLookups> = (sale, comm
   if (!sale.knownBuyer || !actsForSeller(sale, command.actor, known)) return undefined;
   const hasImpartialOfficer = listOfficers(known, command.now)
     .filter((officer) => officer !== sale.proposed?.proposedBy && !actsForSeller(sale, officer, known))
-    .some((actor) => mayApproveContracts({ ...command, actor }, sale, known) === undefined);
+    .some((actor) => isAllowed(mayApproveContracts({ ...command, actor }, sale, known)));
   return hasImpartialOfficer ? refusal('OWN_MATTER') : undefined;
 };
 

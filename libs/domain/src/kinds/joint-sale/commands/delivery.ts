@@ -4,11 +4,12 @@ import {
   accept,
   Decimal,
   ifSet,
+  isAllowed,
   money,
+  negateMoney,
   newId,
   optional,
   partId,
-  negateMoney,
   subtractMoney,
   type Command,
   type StreamState,
@@ -127,7 +128,8 @@ function takesFromOthers(sale: Sale, { corrects = '', enterpriseId, quantity }: 
  */
 const isImpartialCorrection: SaleRule<Weighed & OnBehalf, MemberLookups> = (sale, command, known) => {
   if (!takesFromOthers(sale, command.data)) return undefined;
-  if (command.data.confirmed) return notInOwnMatter(sale, command, known) ? refusal('OFFICER_NEEDED') : undefined;
+  if (command.data.confirmed)
+    return isAllowed(notInOwnMatter(sale, command, known)) ? undefined : refusal('OFFICER_NEEDED');
   const { wrongMember } = known as WrongMemberLookups;
   return wrongMember && everMandated(wrongMember.state, command.actor) ? refusal('OWN_MATTER') : undefined;
 };

@@ -6,7 +6,7 @@
 // offer. The system shares its proceeds, and its prices are checked in place of its gain.
 import { Type } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
-import { accept, daysAfter, ifSet, newId, partId, described, recordAs, type Command } from '@jointly/kernel';
+import { accept, daysAfter, described, ifSet, isAllowed, newId, partId, recordAs, type Command } from '@jointly/kernel';
 import {
   isStillTrue,
   withCausingAccount,
@@ -131,7 +131,9 @@ export const ShareSaleProceeds = needsSecondPerson(shareSaleProceeds, (_sale, { 
  */
 function mustBeSharedByPerson(sale: Sale, command: Command<unknown>, known: AssociationLookups): boolean {
   const recorders = [...sale.costs.values(), ...(sale.replacedCosts ?? [])].flatMap(({ by }) => by ?? []);
-  const hasUnseenCosts = recorders.some((actor) => costsAreSeenByAnother(sale, { ...command, actor }, known));
+  const hasUnseenCosts = recorders.some(
+    (actor) => !isAllowed(costsAreSeenByAnother(sale, { ...command, actor }, known)),
+  );
   const hasUnseenPrices = sale.gateCorrection !== undefined && !isGainProven(sale);
   return hasUnseenCosts || hasUnseenPrices || singlesOutOfficersFirm(sale, command.now, known);
 }

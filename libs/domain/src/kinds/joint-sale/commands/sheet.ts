@@ -81,17 +81,18 @@ function matchResults(sale: Sale, sheet: Sheet, { lots: results, evidence }: Buy
   };
 }
 
-function isValidResult(command: Approval, sale: Sale, known: AssociationLookups) {
+function buyerResultRefusal(command: Approval, sale: Sale, known: AssociationLookups) {
   const { buyerResult, said } = command.data;
   if (!buyerResult) return undefined;
   // A delegate who stands in for the second officer can't bill the buyer.
-  if (mayRecordResults(command, sale, known)) return refusal('OFFICER_NEEDED');
+  const roleRefusal = mayRecordResults(command, sale, known);
+  if (roleRefusal) return refusal('OFFICER_NEEDED');
   const { grades, saleWithLots, results } = matchResults(sale, said, buyerResult);
   return (
     gradesRefusal(grades, buyerResult.lots, { field: 'buyerResult.lots' }) ??
     findFirstRefusal(results, (data, index) => {
-      const invalid = resultFitsTheLot(saleWithLots, { ...command, data }, known);
-      return invalid && { ...invalid, field: `buyerResult.lots.${index}.${invalid.field ?? 'accepted'}` };
+      const lotRefusal = resultFitsTheLot(saleWithLots, { ...command, data }, known);
+      return lotRefusal && { ...lotRefusal, field: `buyerResult.lots.${index}.${lotRefusal.field ?? 'accepted'}` };
     })
   );
 }
@@ -108,7 +109,7 @@ function recordResults(command: Approval, sale: Sale, known: AssociationLookups)
 const withBuyerResult = (approve: AnyCommandDefinition): AnyCommandDefinition => ({
   ...approve,
   input: objectSchema({ ...approve.input.properties, ...buyerResultField }),
-  policies: [...approve.policies, isValidResult],
+  policies: [...approve.policies, buyerResultRefusal],
   decide(command: Approval, sale: Sale, known: AssociationLookups) {
     const { events } = approve.decide({ ...command, data: omit(command.data, ['buyerResult']) }, sale, known);
     const hasOwnRow = listFirmsOnSheet(command.actor, command.data.said, known).length > 0;

@@ -45,8 +45,8 @@ export const NumberDueRound = command({
     const { rhythm, agreementId } = agreement;
     if (!rhythm?.lastDue?.isWaiting || rhythm.lastDue.closesAt !== data.closesAt) return accept();
     // The rhythm stops if, for example, its consortium is being dissolved.
-    const canOwnerAct = bookOwnerCanAct(request, agreement, known) === undefined;
-    if (!canOwnerAct) return accept({ type: 'RoundRhythmStopped', data: { agreementId } });
+    const ownerRefusal = bookOwnerCanAct(request, agreement, known);
+    if (ownerRefusal) return accept({ type: 'RoundRhythmStopped', data: { agreementId } });
     const rounds = lookUpNewestRounds(agreement, association, known);
     // A round `standsFor` a date if it was opened for the same week, or was moved to the same day.
     const hasRoundAlready = rounds.some(

@@ -1,6 +1,6 @@
 // A promotion offers a time that became free to an enterprise on the waiting list. The decision that frees the time
 // does not look that enterprise up, so the system reviews each promotion afterwards.
-import { accept, type Cause } from '@jointly/kernel';
+import { accept, isAllowed, type Cause } from '@jointly/kernel';
 import type { MemberLookups } from '../../../../authority';
 import { withEnterprise } from '../../../../framework/lookups';
 import { enterpriseIdSchema } from '../../../../framework/schemas';
@@ -32,7 +32,7 @@ export const ReviewPromotion = assetCommand({
   decide: (command, asset, known: MemberLookups) => {
     const { data, now, cause } = command;
     const isHeld = asset.bookings.get(data.bookingId)?.status === 'HELD';
-    const mayStillBook = mayBook(asset, command, known) === undefined;
+    const mayStillBook = isAllowed(mayBook(asset, command, known));
     if (!isHeld || mayStillBook) return accept();
     // The cause of this command is the promotion: the event that offered the time to the enterprise.
     if (cause && isChangedSince(cause, asset, known)) return accept();
