@@ -1,4 +1,6 @@
-// The second officer approves a request to join with the number that only its sender was shown.
+// The last step of a request to join: a second officer approves it. The person who asked was shown four digits, and
+// tells them to the officer, who types them in. This proves that the request is from that person, and not from a
+// stranger who used their name. The approval confirms the person's mandate, which is the right to act for a member.
 import { Type } from '@sinclair/typebox';
 import { omit, pick, union, without } from 'es-toolkit';
 import type { JoinDetails } from '@jointly/console-contract';
@@ -22,7 +24,10 @@ export const numberField = {
 
 type Ids = Readonly<Record<'enterpriseId' | 'mandateId', string> & Record<'personId', PersonId>>;
 
-/** Finds the request of a waiting mandate, whether its approval signs the person in, and whether it replaces a contact. */
+/**
+ * Finds the request that an unconfirmed mandate was made for. It also says whether the approval signs the person in,
+ * and whether it replaces their phone number or e-mail address.
+ */
 const aboutMandate = defineQuery({
   waitsFor: [directory],
   latest: true,
@@ -66,6 +71,7 @@ export async function approveRequest(
   const request = await requests.find(context.association, known.requestId);
   if (!request || !isOpen(request) || request.mandate?.mandateId !== ids.mandateId)
     throw unknownId('request', 'proposalId');
+  // People may type the digits with spaces, dots or hyphens, or in their full-width forms.
   const number = typedNumber.normalize('NFKC').replace(/[\s.-]/g, '');
   if (!/^\d{4}$/.test(number))
     throw new MalformedCommand([inputRefusal('number', 'must be the four digits that the person was shown')]);
@@ -75,7 +81,8 @@ export async function approveRequest(
     throw new MalformedCommand([{ ...inputRefusal('number', describeWrongNumber(triesLeft)), values: { triesLeft } }]);
   const { phone, email } = request.details;
   const replacesContact = known.replacesContact(request.details) || undefined;
-  // The person's step comes first, so that a waiting browser never finds its request approved and its code missing.
+  // The sign-in is allowed before the mandate is confirmed. Otherwise the waiting browser could find its request
+  // approved, but get no code to sign in with.
   if (known.signsIn) await context.send(LetInByRequest, { ...ids, ...ifSet({ phone, email, replacesContact }) });
   return context.send(ConfirmRequestedMandate, input);
 }

@@ -1,3 +1,6 @@
+// Serves a visitor who has opened an association's invitation link and asks to join. The visitor is not signed in, and
+// is recognised by a random secret that their browser or app keeps. Once two officers have approved the request, that
+// secret becomes a code that signs the visitor in.
 import { hash, timingSafeEqual } from 'node:crypto';
 import { Inject, Injectable } from '@nestjs/common';
 import type { JoinDetails, JoinFailure, JoinServer, JoinState, JoinVisitor } from '@jointly/console-contract';
@@ -30,18 +33,18 @@ const detailsSchema = objectSchema({
   email: optional(emailSchema),
 });
 
-/** Asking writes a shared file, which only one server can do at a time. */
+/** A request is charged as 20 milliseconds of work, since it writes a file that only one server can write at a time. */
 const costOfAsking = 20 * costOfMillisecond;
 
-/** Officers see a request's id, and can't find its secret from it. */
+/** A request's id is a hash of the visitor's secret. Officers see the id, but can't work out the secret from it. */
 const toRequestId = (secret: string): string => `request_${hash('sha256', secret, 'hex').slice(0, 32)}`;
 
-/** Matches the code that follows from an approved request: the association's id and the request's secret. */
+/** The sign-in code of an approved request is "join.<association>.<secret>". */
 const codePattern = /^join\.(\w+)\.(.+)$/;
 
 export const isCodeOfRequest = (code: string): boolean => codePattern.test(code);
 
-/** Answers people who ask to join by an association's link. They are not signed in. */
+/** The pages and the endpoint for apps both use this service. */
 @Injectable()
 export class Asking implements JoinServer {
   constructor(
@@ -67,8 +70,8 @@ export class Asking implements JoinServer {
     const state = await this.stateOf(visitor);
     if (state.is !== 'OPEN') return state;
     const association = visitor.association as AssociationId;
-    const place = await requireAssociation(this.installation.models.lastGoodOf(association));
-    const details = withContactsAt({ ...typed }, place);
+    const associationDocument = await requireAssociation(this.installation.models.lastGoodOf(association));
+    const details = withContactsAt({ ...typed }, associationDocument);
     const refused = inputRefusals(detailsSchema, details).map((refusal) => userError(refusal));
     if (refused.length > 0) return { ...state, refused };
     this.spend(association);
@@ -85,7 +88,7 @@ export class Asking implements JoinServer {
     await this.requests.withdraw(association, toRequestId(visitor.secret));
   }
 
-  /** Finds the person whom the code of an approved request signs in, and the sheet that stands for that code. */
+  /** Finds the person whom the code of an approved request signs in, and the code's sheet (see `findSheet`). */
   async findPerson(code: string) {
     const [, id = '', secret = ''] = codePattern.exec(code) ?? [];
     const association = readAssociation(id);
@@ -121,7 +124,11 @@ export class Asking implements JoinServer {
   }
 }
 
-/** There is a sheet only if the request signs its sender in, and its mandate has not been ended since. */
+/**
+ * Every sign-in code belongs to a "sheet", which records whom it is for and how long it is valid. This finds the sheet
+ * of an approved request. There is none if the approval signs nobody in, or if the person may no longer act for the
+ * firm.
+ */
 async function findSheet({ status, mandate }: JoinRequest, models: ReadModels) {
   if (status !== 'APPROVED' || !mandate || mandate.endedAt) return undefined;
   const person = await loadPerson(mandate.personId, models);

@@ -11,10 +11,12 @@ import { INSTALLATION } from '../../core/installation/tokens';
 import { loadSignIn } from '../../core/queries/states';
 import { isOpen, mostOpenRequests, withStatus, type JoinRequest, type StoredRequest } from './request';
 
-/** A request is forgotten after the time to approve it, and the time to sign in after that. */
+/** A request can be approved for `daysToJoin` days, and its sender has as long again to sign in. Then it is deleted. */
 const keptUntil = (askedAt: Instant): Instant => daysAfter(askedAt, 2 * daysToJoin);
 
-/** So many dismissed requests are remembered, to tell their senders. A flood must not make the file grow. */
+/**
+ * Dismissed requests are kept so that their senders can be told, but only this many, so that spam can't fill the file.
+ */
 const mostDismissed = 2 * mostOpenRequests;
 
 /**
@@ -40,7 +42,7 @@ export class JoinRequests {
     return requests;
   };
 
-  /** Strangers can ask this. So the log is read only if the file alone would say yes. */
+  /** Whether no further request fits. Strangers can trigger this, so the log is read only if the file looks full. */
   async isFull(association: AssociationId): Promise<boolean> {
     if (!hasNoRoom(await this.read(association))) return false;
     return hasNoRoom((await this.list(association)).filter(isOpen));
@@ -106,6 +108,7 @@ export class JoinRequests {
   }
 }
 
+/** A request loses its `details` when it ends, so those that still have them count as open. */
 const hasNoRoom = (requests: readonly StoredRequest[]): boolean =>
   requests.filter(({ details }) => details).length >= mostOpenRequests;
 

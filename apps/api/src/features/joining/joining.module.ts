@@ -9,7 +9,10 @@ import { matchJoinRequests } from './match.mutations';
 import * as requestsFields from './requests.fields';
 import { findRequestsToAnswer } from './tasks';
 
-/** People ask to join by one link, and two officers let them in. */
+/**
+ * Lets people join by an invitation link. A person opens the link and types their name and firm. A coordinator matches
+ * this request with a member, and a second officer approves it with the four digits that the person was shown.
+ */
 @Module({
   providers: [Asking, JoinRequests, matchJoinRequests, ...collectFields(linkFields, requestsFields)],
   exports: [Asking, JoinRequests],

@@ -1,4 +1,6 @@
-// Officers make and end the link by which people ask to join, and dismiss requests.
+// An association has one invitation link, which officers post in the members' chat. Anybody who opens it can ask to
+// join. This file has the query for that link, and the mutations that open and end it. It also has those with which a
+// firm agrees to a request, and with which an officer dismisses unwanted ones.
 import { Type, type Static } from '@sinclair/typebox';
 import { joinPath } from '@jointly/console-contract';
 import {

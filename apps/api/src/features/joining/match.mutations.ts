@@ -1,4 +1,7 @@
-// A coordinator passes requests to join on to a second officer.
+// The mutation `matchJoinRequests`. Somebody who asks to join has only typed a name and a firm. Here a coordinator says
+// which member and which person in the register these are, or has new ones entered. The person then gets a mandate,
+// which is the right to act for that member. It takes effect only once a second officer approves it, so the request is
+// said to be "passed on".
 import { Type, type Static } from '@sinclair/typebox';
 import {
   AppointByRequest,
@@ -86,7 +89,10 @@ interface Matching {
   readonly enteredFirms: Map<string, EnterpriseId>;
 }
 
-/** A new firm is entered at once, but becomes a member only with the approval. So an earlier entry of it is used. */
+/**
+ * Returns the id of the firm for a request that names no member. A new firm is entered in the register at once, but
+ * becomes a member only with the approval. So an earlier request may have entered it already, and that entry is used.
+ */
 async function findOrEnterFirm(work: MutationContext, name: string, { register, enteredFirms }: Matching) {
   const [namesake] = register.withName(name);
   if (namesake?.membership === 'FORMER') throw refuse(refusal('FORMER_MEMBER', { field: 'enterpriseId' }));
@@ -105,7 +111,8 @@ async function findPerson(match: Match, request: OpenRequest, { register, getsSe
     if (!offeredIds.includes(match.personId)) throw unknownId('person', 'personId');
     return match.personId;
   }
-  // The mandate shows that the person who was entered for an earlier match exists.
+  // If the request was passed on before, a new person may have been entered then. The file notes their id in advance,
+  // so only a mandate with that id proves that they exist.
   const enteredId = request.mandate?.personId === request.newPersonId ? request.newPersonId : undefined;
   if (match.isNewPerson) return enteredId;
   if (listSimilarOfficers(request, register).length > 0)
@@ -116,13 +123,14 @@ async function findPerson(match: Match, request: OpenRequest, { register, getsSe
   return namesake && !another ? (namesake.id as PersonId) : enteredId;
 }
 
+/** Enters the firm and the person if they are new, and gives the person a mandate that waits for approval. */
 async function appoint(work: MutationContext, match: Match, request: OpenRequest, matching: Matching) {
   const { id: requestId, lapsesAt, details } = request;
   const knownId = await findPerson(match, request, matching);
   const enterpriseId = match.enterpriseId ?? (await findOrEnterFirm(work, details.firm, matching));
   const personId = knownId ?? newPersonId((await enterPerson(work, { name: details.name })).commandId);
-  const wishes = ifSet({ admits: match.enterpriseId ? undefined : true, overrules: match.overrules });
-  const outcome = await work.send(AppointByRequest, { enterpriseId, personId, requestId, lapsesAt, ...wishes });
+  const options = ifSet({ admits: match.enterpriseId ? undefined : true, overrules: match.overrules });
+  const outcome = await work.send(AppointByRequest, { enterpriseId, personId, requestId, lapsesAt, ...options });
   return { outcome, enterpriseId, ...(!knownId && { newPersonId: personId }) };
 }
 
@@ -132,15 +140,17 @@ function toMandateId({ keys, association, actor, idempotencyKey }: MutationConte
   return newMandateId(commandId(keys.secrets.hash, association, actor, AppointByRequest.type, idempotencyKey, stream));
 }
 
-/** Returns the mandate, and the outcome of the appointment unless the mutation is a repeat. */
+/** Passes one request on. Returns the id of its mandate, and the command's outcome unless the mutation is a repeat. */
 async function passOn(context: MutationContext, match: Match, matching: Matching) {
   const { requests, enteredFirms } = matching;
   const request = await requests.find(context.association, match.requestId);
   const repeatedId = request?.enterpriseId && toMandateId(context, request.enterpriseId);
   if (repeatedId && repeatedId === request?.mandate?.mandateId) return { mandateId: repeatedId, outcome: undefined };
   if (!request || !awaitsMatch(request)) throw unknownId('request', 'requestId');
+  // A dry run finds refusals, and the ids that a new firm and a new person will get.
   const { outcome: _, ...ids } = await appoint(context.rehearsed(), match, request, matching);
-  // The file names the enterprise first, so that the request finds its mandate even if the server stops in between.
+  // These ids are saved in the file of requests before anything is recorded. The request then finds its mandate even if
+  // the server stops in between. Nothing is saved if somebody else has changed the request meanwhile.
   const isUnchanged = ({ id, details, enterpriseId }: StoredRequest) =>
     id === request.id && details !== undefined && enterpriseId === request.enterpriseId;
   const before = await requests.change(context.association, new Set([request.id]), (stored) =>

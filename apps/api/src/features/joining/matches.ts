@@ -1,4 +1,5 @@
-// Finds the member and the person that a request to join probably means. A coordinator confirms or changes the match.
+// Somebody who asks to join types a name and a firm, perhaps shortened or misspelt. This file finds the members and the
+// people in the register who are probably meant. A coordinator then confirms or changes the match.
 import { compact, isSubset, uniq, uniqBy } from 'es-toolkit';
 import type { JoinDetails } from '@jointly/console-contract';
 import { getOrAdd } from '@jointly/kernel';
@@ -22,7 +23,10 @@ export function mayBeSame(known: string | null, typed: string): boolean {
   return isAlike(known, typed) || isSubset(knownParts, typedParts) || isSubset(typedParts, knownParts);
 }
 
-/** Returns the function that lists the members which a request may mean. It lists only the best kind of match. */
+/**
+ * Returns a function that lists the members which a request may mean. It tries four ways, and uses the first that finds
+ * any: the firm's exact name, a similar name, the phone number or e-mail address, and the name of a contact person.
+ */
 export function createMemberFinder(register: Register): (details: JoinDetails) => KnownMember[] {
   const byKey = new Map<string, KnownMember[]>();
   for (const member of register.members) {

@@ -1,5 +1,7 @@
-// A request to join. A shared file has what the person typed. Once a coordinator has passed the request on, the log has
-// a mandate for it, which says what became of it.
+// Defines a request to join an association, and works out its status. What the person typed is kept in an encrypted
+// file, outside the event log. When a coordinator passes the request on to a second officer, the log gets a mandate for
+// it: the person's right to act for a member, which still awaits approval. From then on, the status follows mostly from
+// that mandate.
 import type { JoinDetails, JoinFailure } from '@jointly/console-contract';
 import { daysToJoin, listMandatesOfRequest, type Mandate } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -9,14 +11,16 @@ import { loadEnterprise } from '../../core/queries/states';
 /** The most requests that can be open in an association. */
 export const mostOpenRequests = 200;
 
-/** A request ends after so many wrong numbers. Guessing then succeeds once in 1,800 times. */
+/** A request ends after an officer has typed this many wrong numbers. Guessing thus succeeds once in 1,800 times. */
 export const mostWrongTries = 5;
 
 export interface StoredRequest {
   /** A hash of the secret that the person's browser or app keeps. */
   readonly id: string;
   readonly askedAt: Instant;
-  /** Four digits that no other open request has. Only the person is shown them. */
+  /**
+   * Four digits that only the person is shown. An officer needs them to approve. No other open request has the same.
+   */
   readonly number: string;
   /** Removed once the request is no longer open. */
   readonly details?: JoinDetails | undefined;
@@ -48,12 +52,13 @@ export type OpenRequest = JoinRequest & { readonly details: JoinDetails };
 export const isOpen = (request: JoinRequest): request is OpenRequest =>
   request.details !== undefined && openStatuses.some((status) => status === request.status);
 
-/** Whether a coordinator can pass it on. */
+/** Whether a coordinator can now match the request with a member, and so pass it on for approval. */
 export const awaitsMatch = (request: JoinRequest): request is OpenRequest =>
   isOpen(request) && request.status !== 'PASSED_ON';
 
 function determineStatus(request: StoredRequest, mandates: readonly Mandate[], hasLapsed: boolean): Status {
   const newest = mandates.at(-1);
+  // `awaits` is set for as long as no second officer has confirmed the mandate.
   if (newest && !newest.awaits) return 'APPROVED';
   if ((request.wrongNumbers?.length ?? 0) >= mostWrongTries) return 'WRONG_NUMBER';
   if (request.isDismissed || newest?.request?.ending === 'REFUSED') return 'REFUSED';

@@ -1,4 +1,6 @@
-// Lists the requests to join that the viewer can decide on. No answer ever has a request's number.
+// Lists the requests to join that the viewer can decide on. A coordinator first matches a request with a member, and so
+// "passes it on". A delegate, who is a person that already acts for that member, may then refuse it. At last a second
+// officer approves it with the four digits that its sender was shown. No query ever returns those digits.
 import { Int } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { mapAsync, uniq } from 'es-toolkit';
@@ -100,6 +102,7 @@ async function listOtherFirms(
   return firms.flatMap(({ name }) => models.name(name) ?? []);
 }
 
+/** Says what the approval of a request would do. Returns null unless the request has been passed on and still waits. */
 async function describeMatch(
   { enterpriseId, mandate, details, wrongNumbers = [] }: OpenRequest,
   viewer: Viewer,
@@ -113,7 +116,8 @@ async function describeMatch(
   const delegates = await listSignedInDelegates({ enterpriseId, personId }, viewer, models);
   const signsIn = await getsSession({ personId, enterpriseId }, viewer, models);
   const isOfficer = viewer.holds(...offices);
-  // An officer who acts for the firm need not wait. A delegate without a role is shown how long the officers do.
+  // The firm's delegates get time to refuse, unless the approving officer acts for the firm too. A viewer who is no
+  // officer can't approve, and is shown the wait that applies to the coordinator.
   const approver = isOfficer ? viewer.person : matchedById;
   const endOfNotice = findEndOfNotice(
     await loadEnterprise(enterpriseId, models),

@@ -1,5 +1,6 @@
-// Finds out who has a way to sign in already. A request never signs such a person in, and they are asked before somebody
-// else may act for their firm.
+// Decides whether the approval of a request to join may also sign its sender in. It must never give a stranger the
+// account of somebody who has a way to sign in already. This file also finds the firm's delegates, the people who
+// already act for it, since they are asked before somebody new may do so.
 import { difference, uniq } from 'es-toolkit';
 import type { JoinDetails } from '@jointly/console-contract';
 import {
@@ -36,7 +37,10 @@ export interface Asker {
   readonly enterpriseId: string | undefined;
 }
 
-/** Whether the approval of a request would sign its sender in as this person. Otherwise it gives only the mandate. */
+/**
+ * Whether the approval of a request would sign its sender in as this person. Otherwise the person only gets the mandate
+ * to act for the firm, and signs in as before.
+ */
 export async function getsSession(asker: Asker, viewer: Viewer, models: ReadModels): Promise<boolean> {
   const { personId } = asker;
   const { state: association } = await models.load<AssociationState>(associationStream(models.association));
@@ -47,8 +51,9 @@ export async function getsSession(asker: Asker, viewer: Viewer, models: ReadMode
 }
 
 /**
- * A session has all mandates of its person, but only the firm in the request is asked. So a request must not sign in a
- * network's elected leader, or somebody who also acts for a firm whose other delegates could have been asked.
+ * Whoever is signed in as a person can act for all of that person's firms, but only the firm in the request is asked.
+ * So a request must not sign in a network's elected leader, or somebody who also acts for another firm whose delegates
+ * could have objected.
  */
 async function bypassesAnotherFirm({ personId, enterpriseId }: Asker, viewer: Viewer, models: ReadModels) {
   const firmIds = uniq((await models.directory.mandatesOfPerson(personId)).map((mandate) => mandate.enterpriseId));
@@ -74,8 +79,9 @@ export async function listSignedInDelegates(
 }
 
 /**
- * The people who had signed in, and whose mandates of the enterprise ended within the time of a request. One coordinator
- * can end a mandate, and its holder can then refuse nothing. So the second officer is told.
+ * Lists the enterprise's former delegates who had signed in, and whose mandates ended in the last `daysToJoin` days.
+ * One coordinator alone can end a mandate, and so keep its holder from refusing a request. So the second officer is
+ * told.
  */
 export async function listRemovedDelegates(enterpriseId: string, viewer: Viewer, models: ReadModels) {
   const now = models.clock.now();
@@ -87,7 +93,9 @@ export async function listRemovedDelegates(enterpriseId: string, viewer: Viewer,
   return filterAsync(removed, (person) => hasSignedIn(person, viewer, models));
 }
 
-/** The person's number and address in the register, as far as the request has others that would take their place. */
+/**
+ * Lists the person's phone number and e-mail address in the register, if the request would replace them with others.
+ */
 export const listReplacedContacts = (person: PersonDocument | undefined, typed: JoinDetails, models: ReadModels) =>
   (['phone', 'email'] as const).flatMap((contact) => {
     const known = person && models.name(person[contact]);

@@ -1,4 +1,6 @@
-// Tells a coordinator whom a request to join probably means.
+// Somebody who asks to join types only a name and a firm. This file suggests to a coordinator which member that firm
+// is, and whether the sender is in the register already. For example, "Dan" of "Damson" is probably Dan Reed, the
+// contact person of Damson Patisserie.
 import { Type, type Static } from '@sinclair/typebox';
 import { compact, mapAsync, uniqBy } from 'es-toolkit';
 import { enterpriseIdSchema, idSchema } from '@jointly/domain';
@@ -43,8 +45,8 @@ export async function createSuggester(viewer: Viewer, models: ReadModels) {
   const findMembers = createMemberFinder(register);
   return async (request: OpenRequest) => {
     const { details, askedBy, enterpriseId, status } = request;
-    const refusing = status === 'REFUSED_BY_FIRM' && enterpriseId && register.withId(enterpriseId);
-    const members = refusing ? [refusing] : findMembers(details);
+    const refusingMember = status === 'REFUSED_BY_FIRM' && enterpriseId && register.withId(enterpriseId);
+    const members = refusingMember ? [refusingMember] : findMembers(details);
     const member = members.length === 1 ? members[0] : undefined;
     const [sender] = askedBy ? await models.directory.personsById([askedBy]) : [];
     const signedIn = sender && { id: sender.id, name: models.name(sender.name) };
@@ -76,8 +78,9 @@ export async function createSuggester(viewer: Viewer, models: ReadModels) {
 type Candidate = Omit<Static<typeof candidateShape>, 'isLikely'>;
 
 /**
- * A part of a name is enough for the person who was signed in, and for a contact person who gets the session. An officer
- * needs the whole name, since the officer would otherwise get the mandate of a member with the same first name.
+ * Chooses the candidate to preselect, if any. A similar name is enough for the person who was signed in when they
+ * asked, and for a contact person whom the approval would sign in. An officer's name must match in full. Otherwise an
+ * officer could get the right to act for a firm just because its owner has the same first name.
  */
 function findLikeliest(candidates: readonly Candidate[], typedName: string): Candidate | undefined {
   const sender = candidates.find(({ wasSignedIn, name }) => wasSignedIn && mayBeSame(name, typedName));

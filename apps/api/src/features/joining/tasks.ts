@@ -4,7 +4,10 @@ import { proposalOn } from '@jointly/read-models';
 import { loadEnterprise } from '../../core/queries/states';
 import type { FindTasks } from '../joint-actions/tasks';
 
-/** Delegates are told of each person who asks to act for their enterprise. Officers decide on such requests anyway. */
+/**
+ * Gives the people who act for an enterprise a task whenever somebody else asks to act for it too, so that they can
+ * agree or refuse. Officers get no such task, since they decide on these requests anyway.
+ */
 export const findRequestsToAnswer: FindTasks = async ({ viewer, own, models }) =>
   flatMapAsync(viewer.holds(...offices) ? [] : own, async (enterpriseId) => {
     const enterprise = await loadEnterprise(enterpriseId, models);

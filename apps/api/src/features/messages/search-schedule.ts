@@ -1,5 +1,6 @@
-// A "search" looks through an association for tasks and news of which its people have not been told. It runs after new
-// events, and at the time that the previous search set in `next`. Each channel has a schedule of its own.
+// Decides when the server next looks through each association for tasks and news of which its people have not been
+// told. Such a pass is called a search. It runs after new events, and otherwise at the time that the previous search
+// asked for, such as the morning before a deadline. Messages and push notifications each have a schedule of their own.
 import type { Position } from '@jointly/event-store';
 import type { Installation, ReadModels } from '@jointly/installation';
 import { orThrow, type AssociationId, type Instant } from '@jointly/kernel';
@@ -10,7 +11,7 @@ import { loadLeaving } from '../../core/queries/states';
 import { NextSearch } from './next-search';
 import { loadUnlessErased } from './people';
 
-/** An association while it is searched for messages. */
+/** An association while it is searched. The search notes in `next` when it has to run again. */
 export interface Visit extends AssociationDocument {
   readonly models: ReadModels;
   readonly next: NextSearch;
@@ -31,7 +32,7 @@ export class SearchSchedule {
       const models = installation.models.of(id);
       const { closed } = await loadLeaving(models);
       if (closed?.erasedAt || models.isErased(id)) return undefined;
-      // The first search after a start counts as one by the clock, since no event has caused it.
+      // No event has caused the first search after the server's start, so it gets a time like any scheduled search.
       const isStart = this.times.size === 0;
       return isStart ? { at: models.clock.now() } : {};
     });
@@ -41,7 +42,7 @@ export class SearchSchedule {
     return this.retrying.size > 0;
   }
 
-  /** Has an association searched as after an event. It is for changes that are not in the log. */
+  /** Makes a search of the association due at once. It is for changes that cause no event, such as a new device. */
   wake(id: AssociationId): void {
     this.schedule.markOutdated(id);
   }
@@ -60,8 +61,8 @@ export class SearchSchedule {
     return this.visitAll(ids, async (visit) => {
       const { id, next } = visit;
       const entry = orThrow(this.times.get(id), 'the time of a search');
-      // An entry has no time after an event. More events are likely to follow, so the next search is simply set within
-      // ten minutes. Only a search that comes by the clock works out when the next message is due.
+      // An entry without a time means that an event has caused this search. More events are likely to follow, so the
+      // next search is simply set within ten minutes. Only a scheduled search works out when the next message is due.
       if (!entry.at) next.comeSoon();
       await search(visit).catch((error: unknown) => {
         // This rethrows every error except that of a stopped read model, after which the search is repeated soon.

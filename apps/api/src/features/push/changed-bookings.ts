@@ -1,4 +1,5 @@
-// Tells a member what others have done with its coming bookings. Mails and text messages tell only of lost bookings.
+// Finds the news for push notifications about a member's future bookings of equipment: that somebody else has
+// confirmed, moved or released one. Mails and text messages don't have this news, and tell only of lost bookings.
 import { mapAsync, uniqBy } from 'es-toolkit';
 import type { News } from '@jointly/console-contract';
 import type { BookingDocument } from '@jointly/read-models';
@@ -6,9 +7,11 @@ import { loadActionTitle, type FindNews } from '../joint-actions/news';
 
 const toldStatuses: readonly string[] = ['REQUESTED', 'CONFIRMED', 'RELEASED'];
 
+/** Moving a booking releases it and requests a new one in the same command. This says whether two are such a pair. */
 const isMovedTo = ({ releasedIn }: BookingDocument, { requestedIn }: BookingDocument): boolean =>
   Boolean(releasedIn?.commandId) && releasedIn?.commandId === requestedIn?.commandId;
 
+/** @param reader the person to notify, who is not told of a move or a release of their own */
 function chooseNews(
   booking: BookingDocument,
   ownBookings: readonly BookingDocument[],
@@ -30,7 +33,7 @@ export const newsOfChangedBookings: FindNews = async (enterprise, models, viewer
   const coming = entries.filter(({ start, status }) => start > models.clock.now() && toldStatuses.includes(status));
   const changes = coming.flatMap((booking) => {
     const became = chooseNews(booking, entries, viewer.person);
-    // A series that is approved as a whole is told once.
+    // News with the same `version` is told once. So the approval of a whole series of bookings is one piece of news.
     const version = (became === 'BOOKING_CONFIRMED' && booking.seriesId) || booking.id;
     return became ? { subjectId: booking.assetId, became, version, at: booking.start } : [];
   });

@@ -1,4 +1,7 @@
-// Claims notifications, sends them in the background, and records what became of them.
+// Sends push notifications in the background, and records in each device's entry whether they were accepted.
+//
+// Several servers can find the same notification at the same time. So a server first "claims" the device, by writing a
+// random text into its entry in the shared file. Only the server whose claim was written sends.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { mapAsync } from 'es-toolkit';
@@ -8,13 +11,13 @@ import type { Push, PushOutcome } from '@jointly/messages';
 import { afterPush, afterTestPush, withClaim, type Device } from './device';
 import type { Devices } from './devices.service';
 
-/** What a search has decided for one device. */
+/** What is to be sent to one device and saved about it, as the search for due notifications has decided. */
 export interface Update {
   /** The device as the search read it. */
   readonly device: Device;
-  /** Absent if only the record changes. */
+  /** The notification. It is absent if nothing is sent, and only `record` is saved. */
   readonly push?: Push | undefined;
-  /** What the device knows once the push is sent. */
+  /** The fields of the device that say what it has been told. With a `push`, they are saved once that is accepted. */
   readonly record: Pick<Device, 'told' | 'last'>;
 }
 
@@ -50,14 +53,14 @@ export class Deliveries {
       const update = findUpdate(stored);
       return [update?.push ? withClaim(stored, claim, now) : { ...stored, ...update?.record }];
     });
-    const won = before.flatMap((stored) => findUpdate(stored) ?? []);
-    if (won.length < updates.length) this.searchAgain(association);
-    const claimed = won.flatMap(({ device, push }) => (push ? { device, push } : []));
+    const appliedUpdates = before.flatMap((stored) => findUpdate(stored) ?? []);
+    if (appliedUpdates.length < updates.length) this.searchAgain(association);
+    const claimed = appliedUpdates.flatMap(({ device, push }) => (push ? { device, push } : []));
     const record = (stored: Device, outcome: PushOutcome) =>
       stored.claim === claim
         ? afterPush(stored, outcome, this.clock.now(), byEndpoint.get(stored.endpoint)?.record)
         : [stored];
-    // The outcomes of one service are recorded together, so a silent service keeps no other's devices claimed.
+    // Each push service gets a batch of its own, so that one that does not answer holds up no devices of the others.
     for (const sendings of groupBy(claimed, ({ device }) => this.devices.sender.findService(device) ?? '').values())
       this.sendInBackground(association, sendings, record);
   }

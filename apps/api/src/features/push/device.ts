@@ -1,5 +1,9 @@
-// A device is a browser that gets notifications. Its entry also has the server's record of what it was told, which is
-// separate from that of mails and text messages: a notification proves nothing, and replaces no message.
+// A device is a browser that gets push notifications. This file defines what is stored about it, and how that changes
+// after a notification was accepted or has failed.
+//
+// A "topic" is one thing to tell, such as a task, and its "mark" is a short hash that identifies it. Each device has
+// its own list of the marks that it was told of. Mails and text messages keep another list, since a notification does
+// not prove that anybody was informed, and so never replaces a message.
 import { later, type Instant, type PersonId } from '@jointly/kernel';
 import type { PushOutcome, Subscription } from '@jointly/messages';
 
@@ -36,8 +40,8 @@ export const withClaim = (device: Device, claim: string, now: Instant): Device =
 });
 
 /**
- * Returns a list with the device after a push, or an empty list if it gets no more.
- * @param record what the device knows if the push was sent
+ * Returns the device as it is stored after a notification, in a list of one. The list is empty if it is to be deleted.
+ * @param record the fields to save if the notification was accepted
  */
 export function afterPush(device: Device, outcome: PushOutcome, now: Instant, record?: Partial<Device>): Device[] {
   const { waitsUntil: _, ...released } = device;

@@ -9,12 +9,12 @@ import type { Settings } from '../../core/settings/settings';
 import type { Session } from '../sessions/codes.service';
 import type { Device } from './device';
 
-/** A further device takes the place of the person's oldest one. */
+/** The most devices that one person can have. A further one replaces the oldest. */
 const mostOfPerson = 10;
 
 /**
- * Keeps the devices of each association in one encrypted file that all servers share. They are not in the log, since
- * their addresses are secrets that have to be deleted, and since no auditor needs them.
+ * Stores the browsers that get push notifications, in one encrypted file for each association, which all servers share.
+ * They are not in the event log, since their addresses are secrets that have to be deleted, and no auditor needs them.
  */
 @Injectable()
 export class Devices {
@@ -36,7 +36,10 @@ export class Devices {
     return this.sender.services.length > 0;
   }
 
-  /** A copy of the data that runs at another address, such as a practice restore, must not notify real members. */
+  /**
+   * Whether this server sends to the device. The device must have subscribed at this server's address, so that a copy
+   * of the data elsewhere, such as a practice restore, notifies no real members. Its push service must be allowed too.
+   */
   readonly isServed = (device: Device): boolean =>
     device.publicUrl === this.publicUrl && this.sender.findService(device) !== undefined;
 
@@ -61,7 +64,7 @@ export class Devices {
   /**
    * Adds a session's device, or gives it a new subscription. A browser has one endpoint whoever is signed in, so it
    * replaces any other entry with that endpoint.
-   * @param told the marks of the topics that the person has now. A new device is not told of them.
+   * @param told identifies the person's present tasks and news. A new device is notified only of later ones.
    */
   async add({ association, person, id, since }: Session, subscription: Subscription, told: string[]): Promise<void> {
     const { publicUrl } = this;

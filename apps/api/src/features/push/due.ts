@@ -1,4 +1,8 @@
-// Decides what a device is told, and when. Each topic is told once, and once more on the day before its deadline.
+// Decides which push notification a device gets, and when.
+//
+// A "topic" is one thing to tell, such as a task or a piece of news. It is told once, and once more on the day before
+// its deadline. A device remembers what it was told as a list of "marks": a short hash for the topic, and the same with
+// "!" for its reminder. In this file, `open` has all topics that the person has now, and `due` those to send at once.
 import { minBy, uniq } from 'es-toolkit';
 import { isHourForMessages } from '@jointly/domain';
 import { days, later, latest, millisecondsBetween, type Instant } from '@jointly/kernel';
@@ -37,7 +41,10 @@ const reminderMark = ({ mark }: PushTopic): string => `${mark}!`;
 const isDueWithin = ({ dueAt }: PushTopic, time: number, now: Instant): boolean =>
   dueAt !== null && millisecondsBetween(now, dueAt) < time;
 
-/** The marks to record once these topics are told. No reminder follows if it would come within half a day. */
+/**
+ * Lists the marks to save once these topics are told. If a reminder would follow within half a day, it is marked as
+ * told too.
+ */
 export const listMarks = (topics: readonly PushTopic[], now: Instant): string[] =>
   topics.flatMap((topic) => (isDueWithin(topic, days(1.5), now) ? [topic.mark, reminderMark(topic)] : [topic.mark]));
 
@@ -56,11 +63,13 @@ export const recordAsPushed = (device: Device, open: readonly PushTopic[], due: 
 export const isLeftToTell = ({ told }: Device, topic: PushTopic): boolean =>
   !told.includes(topic.mark) || (topic.dueAt !== null && !told.includes(reminderMark(topic)));
 
+/** Returns the topics to send to the device now, or else the time at which the next one may be sent. */
 export function planPush(device: Device, open: readonly PushTopic[], moment: Moment): Plan {
   const { now, hour, chosenHour } = moment;
   if (!isHourForMessages(hour)) return { due: [] };
+  const isOverdue = (topic: PushTopic) => isDueWithin(topic, 0, now);
   const needsReminder = (topic: PushTopic) =>
-    hour >= chosenHour && isDueWithin(topic, days(1), now) && !isDueWithin(topic, 0, now);
+    hour >= chosenHour && isDueWithin(topic, days(1), now) && !isOverdue(topic);
   const untold = open
     .filter((topic) => isLeftToTell(device, topic) && (!device.told.includes(topic.mark) || needsReminder(topic)))
     .map((topic) => ({ topic, at: findEarliestTime(topic, device, open, moment) }));
@@ -80,6 +89,7 @@ function withEarlierApprovals({ last }: Device, open: readonly PushTopic[], due:
   return { due: [...due, ...earlier], isQuiet: followsClosely && earlier.length > 0 };
 }
 
+/** Whether the topic is a task that the person has as an officer, and not for a firm. Approvals don't count. */
 const isOfficersStep = ({ task, isApproval }: PushTopic): boolean =>
   task !== undefined && task.enterpriseId === undefined && !isApproval;
 
@@ -92,9 +102,10 @@ function findEarliestTime(topic: PushTopic, device: Device, open: readonly PushT
 }
 
 /**
- * Others wait for an approval or an answer, so these skip the pause. But somebody who has not yet reacted to the last
- * one can wait a little for the next.
- * @param stillOpen what is left of the newest notification
+ * Returns how long after the device's last notification this topic may be sent. Approvals and invitations need no
+ * pause, since other people wait for them. They get a short one if the person has not yet dealt with the previous one.
+ * Warnings about sign-ins and officers' notices never wait.
+ * @param stillOpen the topics of the last notification that are still open
  */
 function choosePause(topic: PushTopic, stillOpen: readonly PushTopic[]): number {
   if (topic.isApproval) return stillOpen.some(({ isApproval }) => isApproval) ? shortPause : 0;

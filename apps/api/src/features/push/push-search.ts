@@ -1,4 +1,6 @@
-// One search of an association for notifications to send.
+// Goes once through the people of an association who have turned on push notifications. For each, it finds their
+// "topics", which are the tasks and news to tell, and writes a notification for each device on which one is due. It
+// hands these to `Deliveries`, and notes in `visit.next` when the next search is needed.
 import { setImmediate as turn } from 'node:timers/promises';
 import { chunk, isEqual, memoize, once } from 'es-toolkit';
 import { defaultMessageHour, hasSessionEnded, isHourForMessages, localTime } from '@jointly/domain';
@@ -31,13 +33,16 @@ export interface SearchParts {
   readonly onFault: (visit: Visit, err: unknown) => void;
 }
 
-/** The notifications of this many people are claimed with one write of the file. */
+/** People are handled in groups of this size, so that the file of devices is written only once for each group. */
 const peopleInGroup = 100;
 
 /** A person's last action is looked for among this many of the newest events. */
 const newestEventCount = 50;
 
-/** Loading holds up all requests for a moment. So it happens after the start, and not while members open a deal. */
+/**
+ * Loads the code that writes and sends notifications. That blocks the server for a moment, so it is done in the first
+ * search, and not just when a notification brings many members to the pages.
+ */
 const loadCodeOnce = once(() => [openConsole(), loadPushLibrary()]);
 
 export class PushSearch {
@@ -78,9 +83,9 @@ export class PushSearch {
     const people = [...groupBy(devices, ({ person }) => person)];
     for (const group of chunk(people, peopleInGroup)) {
       const updates: Update[] = [];
-      for (const [person, own] of group) updates.push(...(await this.tryToWrite(person, own)));
+      for (const [person, own] of group) updates.push(...(await this.tryToListUpdates(person, own)));
       if (updates.length === 0 || this.parts.signal.aborted) continue;
-      // If this server ends before it has sent them, a later search finds that the claims have lapsed.
+      // If this server stops before it has sent them, the next search sends them instead.
       if (updates.some(({ push }) => push)) next.comeSoon();
       await this.parts.deliveries.begin(id, updates);
     }
@@ -96,9 +101,9 @@ export class PushSearch {
       for (const { session } of await filterAsync(group, (device) => this.hasEnded(device))) endedIds.add(session.id);
       await turn();
     }
-    const lasts = ({ session }: Device) => !endedIds.has(session.id);
-    if (endedIds.size > 0) await devices.change(this.visit.id, (device) => (lasts(device) ? [device] : []));
-    return all.filter(lasts);
+    const isSignedIn = ({ session }: Device) => !endedIds.has(session.id);
+    if (endedIds.size > 0) await devices.change(this.visit.id, (device) => (isSignedIn(device) ? [device] : []));
+    return all.filter(isSignedIn);
   }
 
   private async hasEnded({ person, session }: Device): Promise<boolean> {
@@ -110,17 +115,17 @@ export class PushSearch {
   }
 
   /** A failure for one person stops nobody else. */
-  private async tryToWrite(person: PersonId, devices: readonly Device[]): Promise<Update[]> {
-    // The server answers requests between two people.
+  private async tryToListUpdates(person: PersonId, devices: readonly Device[]): Promise<Update[]> {
+    // This lets the server answer requests before it goes on to the next person.
     await turn();
     if (this.parts.signal.aborted) return [];
-    return this.write(person, devices).catch((err: unknown) => {
+    return this.listUpdates(person, devices).catch((err: unknown) => {
       this.parts.onFault(this.visit, err);
       return [];
     });
   }
 
-  private async write(person: PersonId, devices: readonly Device[]): Promise<Update[]> {
+  private async listUpdates(person: PersonId, devices: readonly Device[]): Promise<Update[]> {
     const { models, next, locale } = this.visit;
     const { now, hour } = this;
     const { hour: chosenHour = defaultMessageHour, language = locale ?? 'en' } = (await loadMessages(person, models))
@@ -128,8 +133,8 @@ export class PushSearch {
     const findLastAction = () =>
       this.readNewestEvents().findLast(({ metadata }) => metadata.actor === person)?.occurredAt;
     const open = await this.topics.of(person);
-    // A person's devices mostly get the same notification, which is then worded once.
-    const word = memoize((plan: Plan) => this.word(person, language, plan), { getCacheKey: JSON.stringify });
+    // A person's devices mostly get the same notification, which is then written only once.
+    const writeOnce = memoize((plan: Plan) => this.writePush(person, language, plan), { getCacheKey: JSON.stringify });
     const updates: Update[] = [];
     for (const device of devices) {
       const { nextAt, ...plan } = planPush(device, open, { now, hour, chosenHour, findLastAction });
@@ -137,7 +142,7 @@ export class PushSearch {
       if (nextAt) next.comeAt(nextAt);
       // The session may have ended since this search began.
       const isDue = due.length > 0 && !(await this.hasEnded(device));
-      const push = isDue && (await word(plan));
+      const push = isDue && (await writeOnce(plan));
       const told = updateMarks(device, open, due, now);
       if (push) updates.push({ device, push, record: recordAsPushed(device, open, due, models.clock.now()) });
       else if (!isEqual(told, device.told)) updates.push({ device, record: { told } });
@@ -147,7 +152,7 @@ export class PushSearch {
   }
 
   /** Returns undefined if nothing is left to say, since the tasks were done meanwhile. */
-  private async word(personId: PersonId, language: string, { due, isQuiet }: Plan) {
+  private async writePush(personId: PersonId, language: string, { due, isQuiet }: Plan) {
     const { id: association } = this.visit;
     const notification = await this.parts.letters.notification(due, { association, personId, language });
     const topic = hashSubjects(this.parts.installation.keys.secrets, association, listSubjects(due));

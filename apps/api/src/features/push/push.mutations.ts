@@ -39,6 +39,7 @@ const subscriptionSchema = Type.Object({
   auth: keySchema('Its key `auth`, in base64url.'),
 });
 
+/** Identifies the person's present tasks and news. A new device counts as told of them, so it gets only later ones. */
 const marksOfOpenTopics = defineQuery({
   waitsFor: [...toDo.waitsFor, memberInvoices, suggestions],
   latest: true,

@@ -1,4 +1,6 @@
-// Looks for notifications to send. It has a loop of its own, so push services and other channels never wait for each other.
+// The background loop for push notifications. In each round, it searches the associations in which something has
+// happened or falls due. Mails and text messages have another loop, so that a slow provider of one kind never delays
+// the other.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Inject, Injectable, type OnModuleDestroy } from '@nestjs/common';
 import type { Logger } from 'pino';
@@ -18,8 +20,9 @@ import { Devices } from './devices.service';
 import { PushSearch } from './push-search';
 
 /**
- * The pause between two rounds, in milliseconds. It grows with each person whose topics were searched, so that searching
- * stays a small part of the server's time. It is shorter than that for mails, since a deal is to arrive within a minute.
+ * The pause between two rounds, in milliseconds. It grows with each person whose tasks and news were searched, so that
+ * searching stays a small part of the server's time. It is shorter than that for mails, since members should hear of a
+ * new offer within a minute.
  */
 const minPause = 1_000;
 const pausePerPerson = 10;

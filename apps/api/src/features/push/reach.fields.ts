@@ -1,4 +1,5 @@
-// Tells officers whom notifications reach, and whom no channel reaches.
+// Tells officers who gets push notifications, and which members get neither these nor mails or text messages. An
+// officer has to inform those members in another way, such as in the group's chat.
 import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { uniq } from 'es-toolkit';

@@ -1,4 +1,5 @@
-// What notifications tell a person: all that mails do, and also suggestions, changed bookings and requests to join.
+// Finds the "topics" of a person: the things that a push notification can tell them. These are the tasks and news that
+// mails have too, and also officers' notices, members' suggestions, changed bookings and requests to join.
 import { hash } from 'node:crypto';
 import { mapAsync, once } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
@@ -19,7 +20,7 @@ import { seesSuggestions } from '../suggestions/sight';
 import { newsOfChangedBookings } from './changed-bookings';
 
 export interface PushTopic extends NotifiedTopic {
-  /** A short hash of the key. */
+  /** A short hash of the topic's key. A device stores it to remember that it was told of the topic. */
   readonly mark: string;
 }
 

@@ -1,4 +1,6 @@
-// Turns topics into what is handed to a push service.
+// Builds the message for a push service. Besides its text, it has a lifetime, for which the service keeps it for a
+// phone that is offline, and a tag, by which a newer notification replaces an older one. Both follow from the
+// notification's "topics", which are the tasks and news that it tells of.
 import { uniq } from 'es-toolkit';
 import type { Notification } from '@jointly/console-contract';
 import { days, millisecondsBetween, type AssociationId, type Instant } from '@jointly/kernel';
@@ -17,15 +19,16 @@ function findLifetime({ dueAt }: PushTopic, now: Instant): number {
 }
 
 /**
- * A newer notification about the same things replaces an older one, both at the push service and on the phone. The
- * service can read this text, so it is a keyed hash.
+ * Returns the tag of a notification. A newer one with the same tag replaces it, both at the push service and on the
+ * phone. The service can read the tag, so it is a keyed hash that reveals no ids.
  */
 export const hashSubjects = (secrets: Secrets, association: AssociationId, subjectIds: readonly string[]): string =>
   secrets.fingerprint(`push in ${association} about ${subjectIds.toSorted().join(' ')}`).slice(0, 32);
 
 /**
- * A notification about approvals names all that wait, so these count as one subject. A reminder must not replace news
- * of the same joint action, and news of one booking not that of another.
+ * Names what a topic is about, and so decides which notifications replace each other. All approvals are one subject,
+ * since each notification lists all that wait. A reminder must not replace news of the same joint action, and news of
+ * one booking must not replace that of another, so these get different names.
  */
 function nameSubject({ key, isApproval, news }: PushTopic): string {
   if (isApproval) return 'approvals';
@@ -35,7 +38,7 @@ function nameSubject({ key, isApproval, news }: PushTopic): string {
 
 export const listSubjects = (topics: readonly PushTopic[]): string[] => uniq(topics.map(nameSubject));
 
-/** In seconds, until the last of the topics has lost its point. */
+/** The number of seconds for which a push service should keep the notification: the longest lifetime of its topics. */
 export const findLifetimeOfAll = (topics: readonly PushTopic[], now: Instant): number =>
   Math.ceil(Math.max(...topics.map((topic) => findLifetime(topic, now))) / 1_000);
 

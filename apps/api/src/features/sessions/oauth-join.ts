@@ -1,4 +1,6 @@
-// The endpoint at which an app asks to join with an association's link, and then learns what became of the request.
+// The HTTP endpoint with which an app asks to join an association, as the page behind the invitation link does for a
+// browser. The app makes up a `secret` and sends it with each call. It first gets a `number`, which the person tells an
+// officer. It then calls again until the request is approved, and gets a `code` with which it signs in.
 import { joinPath, type JoinServer, type JoinState } from '@jointly/console-contract';
 import { ifSet } from '@jointly/kernel';
 import { OAuthError, type Parameters, type Rule } from './oauth-request';
@@ -7,7 +9,10 @@ const linkPattern = new RegExp(`${joinPath}/(\\w+)/(\\w+)`);
 const linkRule: Rule = [linkPattern, 'the link that an officer has sent, or its path'];
 const secretRule: Rule = [/^[\w-]{32,200}$/, 'a random text of 32 to 200 letters, digits and hyphens, such as a UUID'];
 
-/** With `name` and `firm`, it adds a request unless `secret` has one. Without them, it only answers. */
+/**
+ * With the parameters `name` and `firm`, this adds a request, unless one with this `secret` exists. Without them, it
+ * only reports the state of the request.
+ */
 export async function answerJoining(joining: JoinServer, parameters: Parameters) {
   const [, association = '', linkSecret = ''] = linkPattern.exec(parameters.required('link', linkRule)) ?? [];
   const visitor = { association, linkSecret, secret: parameters.required('secret', secretRule) };
