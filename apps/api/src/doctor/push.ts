@@ -1,4 +1,5 @@
-// Says whether notifications work. A push service can't be tried without a browser, so the running server is asked.
+// The check of push notifications in `jointly doctor`. A notification can't be tried without a browser, so this reports
+// what became of the newest one that the running server has sent.
 import { splitPushServices } from '@jointly/messages';
 import type { Settings } from '../core/settings/settings';
 import { ok, warning, type Finding } from './finding';
@@ -11,9 +12,9 @@ export function checkPush({ pushServices, publicUrl }: Settings, server: FoundSe
   const { error, lastSentAt } = server?.report?.processes.find(({ name }) => name === 'notifications') ?? {};
   if (error) return warning(`The newest one failed. ${error}`);
   const hasHttps = publicUrl?.startsWith('https:');
-  const limit = 'They reach only browsers on this computer. Phones need a JOINTLY_PUBLIC_URL with https.';
+  const withoutHttps = 'They reach only browsers on this computer. Phones need a JOINTLY_PUBLIC_URL with https.';
   if (!lastSentAt)
-    return ok(hasHttps ? `They are turned on, but none was sent since the server started. ${howToTry}` : limit);
+    return ok(hasHttps ? `They are turned on, but none was sent since the server started. ${howToTry}` : withoutHttps);
   const success = `They work. A push service took the newest one at ${lastSentAt.slice(0, 16).replace('T', ' ')} UTC.`;
-  return ok(hasHttps ? success : `${success} ${limit}`);
+  return ok(hasHttps ? success : `${success} ${withoutHttps}`);
 }

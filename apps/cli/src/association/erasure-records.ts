@@ -1,4 +1,6 @@
-// Prints the signed records of erasures, and reads one that the operator brings back.
+// Restoring an old backup brings back an association that was erased since. So each erasure has a signed record: one
+// line of text that the operator keeps, and with which they can erase that association again. This file has the command
+// that prints these records, and the function that reads one back in.
 import { existsSync, readFileSync } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import { erasureRecordStart, findFounding, signErasureRecord } from '@jointly/audit';
@@ -38,7 +40,7 @@ function findErasure(log: LogRows, association: AssociationId) {
   return erasedAt && founded && { ...founded, erasedAt };
 }
 
-/** A file with hundreds of records, or a mail with one, is smaller. This much fits into a request to the server. */
+/** This is enough for hundreds of records or a whole e-mail with one, and still fits into a request to the server. */
 const maxBytes = 100_000;
 
 /** @param source the path of a file, `-` for the standard input, or the record itself */

@@ -1,4 +1,5 @@
-// Opens the log in the archive of an association.
+// Lets the audit commands read an association's archive, which is a file encrypted with the tool "age". The archive is
+// unpacked into a temporary folder, so that the event log in it can be read like any export.
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
-// Lists entries of the log as a table: what happened, who approved it, and which papers it names.
+// Makes a table of chosen entries of the event log, for `jointly audit figures`. Each row says what happened, who
+// decided it, and which "papers" it cites. A paper is an attached document, such as an invoice or a receipt.
 import { upperFirst } from 'es-toolkit';
 import type { FigureTable, Timeline, TimelineEntry } from '@jointly/audit';
 import { localDay } from '@jointly/kernel';

@@ -32,7 +32,9 @@ export async function printFigures(path: string, options: Options): Promise<void
   else saveTables(tables, csv, sequences ? '' : buildSuffix(outline, options));
 }
 
-/** Such as "-Abay-Oil-2026-03-31". Only letters and digits of a name are kept. */
+/**
+ * Builds the end of the CSV files' names from the member or joint action and the days, such as "-Abay-Oil-2026-03-31".
+ */
 function buildSuffix({ lastDay }: Outline, { on = lastDay, compare, member, action }: Options): string {
   const name = (member ?? action)?.replace(/[^\p{L}\p{N}]+/gu, '-').slice(0, 50);
   const days = compact([on, compare]).map((day) => (day < lastDay ? day : lastDay));

@@ -1,4 +1,5 @@
-// Prints tables in a terminal, or saves them as CSV files.
+// Prints the tables of the audit commands in a terminal, or saves them as CSV files. A row can have `entries`: the
+// numbers of the events in the log from which its figures follow. They are shown in a last column.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { range } from 'es-toolkit';

@@ -1,4 +1,6 @@
-// Prints a member's reliability for `jointly audit explain`: each commitment, and then the events behind them.
+// Explains a member's reliability for `jointly audit explain`. It first prints a table of the member's commitments,
+// such as bills to pay, with the result of each. It then prints the events behind them, which are called steps. A step
+// of a commitment that was not kept begins with its result, as in "[12 days late]".
 import { Timeline, TimelineTables, unavailable, type DayTrust, type ExplainedFigure, type Step } from '@jointly/audit';
 import type { Reliability } from '@jointly/indicators';
 import { orThrow } from '@jointly/kernel';
@@ -22,7 +24,7 @@ export async function printTrust(source: Source, { association, value, steps }: 
     return console.log(JSON.stringify({ figure: 'reliability', ...explanation }));
   }
   const tables = new TimelineTables(timeline, translatorFor('en')).trust(lastDay, enterpriseId);
-  // The log was cut off at `--to`, so the table's first note would call that the end of the file.
+  // The table's first note says that the file ends on this day. It is left out, since `--to` may have cut the log off.
   printTables(tables.map((table) => ({ ...table, notes: table.notes.slice(trust === unavailable ? 0 : 1) })));
   for (const { marks, says, ...step } of markedSteps)
     for (const line of stepLines({ ...step, says: [...marks.map((mark) => `[${mark}]`), says].join(' ') }))

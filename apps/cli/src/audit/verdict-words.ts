@@ -1,4 +1,6 @@
-// Puts the result of `jointly audit verify` into sentences: first what was read and checked, and one verdict at the end.
+// Puts the result of `jointly audit verify` into sentences: first what was read and checked, then the faults, and one
+// verdict at the end. "Papers" are the documents that events cite by their hashes, such as invoices. A "checkpoint" is
+// a signed hash of the log up to some event. Whoever has kept one can prove that these events were not changed later.
 import { formatNoteKey, hasOtherId, keyUnderId, selectReportedPeriod } from '@jointly/audit';
 import type { ComparedPapers, Damage, Finding, NoteKey, StatementTitles, Verdict, Verified } from '@jointly/audit';
 import { platform } from '@jointly/kernel';
@@ -61,18 +63,19 @@ function* papersInWords({ named, missing }: ComparedPapers): Generator<string> {
 }
 
 function* faultsInWords({ verdict: { faults, faultsInAll, unmet, damage }, papers }: Result): Generator<string> {
-  const ownFaults = faults.filter(({ followsDamage }) => !followsDamage);
-  const unlistedCount = faultsInAll - (damage?.consequences ?? 0) - ownFaults.length;
+  // One damaged event makes many later checks fail. Those faults are only counted, and the damage is named instead.
+  const separateFaults = faults.filter(({ followsDamage }) => !followsDamage);
+  const unlistedCount = faultsInAll - (damage?.consequences ?? 0) - separateFaults.length;
   const unknownPapers = (papers?.unknown ?? []).map(
     (path) => `no event names ${path}. It was changed, or is another paper.`,
   );
-  for (const fault of ownFaults) yield `Wrong: ${describeFinding(fault)}`;
+  for (const fault of separateFaults) yield `Wrong: ${describeFinding(fault)}`;
   if (unlistedCount > 0) yield `… and ${unlistedCount} more.`;
   // `unmet` says that the log does not match a checkpoint that somebody kept.
   const mismatches = [...unmet, ...unknownPapers];
   for (const says of damage ? damage.causes.map(describeDamage) : mismatches) yield `Wrong: ${says}`;
-  const foldedCount = damage ? damage.consequences + mismatches.length : 0;
-  if (foldedCount > 1) yield `  This may explain ${foldedCount} findings of single checks, which --json shows.`;
+  const explainedCount = damage ? damage.consequences + mismatches.length : 0;
+  if (explainedCount > 1) yield `  This may explain ${explainedCount} findings of single checks, which --json shows.`;
 }
 
 function describeDamage({ kind, association, sequence, lastSequence }: Damage): string {

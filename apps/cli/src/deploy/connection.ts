@@ -26,7 +26,7 @@ export interface Ending {
 
 type Reader = (output: Readable) => Promise<unknown>;
 
-/** Makes a text one word for the server's shell. */
+/** Quotes a text, so that the server's shell takes it as one argument. */
 export const quote = (word: string): string => `'${word.replaceAll("'", `'"'"'`)}'`;
 
 /** A connection that has been silent for a minute counts as broken. */
@@ -68,9 +68,10 @@ export class Connection {
   }
 
   private async becomeRoot(): Promise<void> {
-    // With -k, sudo ignores a password that was typed a moment ago, and which it would forget during the work.
-    const question = 'id -u | grep -qx 0 && exit 10; command -v sudo || exit 11; sudo -k -n true';
-    const { status } = await this.run(`sh -c ${quote(question)}`, [], text);
+    // The probe exits with 10 if the user is root, 11 if there is no sudo, and 0 if sudo needs no password. With -k,
+    // sudo ignores a password that was typed a moment ago, and which it would forget during the work.
+    const probe = 'id -u | grep -qx 0 && exit 10; command -v sudo || exit 11; sudo -k -n true';
+    const { status } = await this.run(`sh -c ${quote(probe)}`, [], text);
     if (status === 10) return;
     if (status === 11) throw new Failure(missingSudo(this.login.server));
     if (status === 0) this.sudo = 'sudo -n';
@@ -99,7 +100,8 @@ export class Connection {
   }
 
   private async run(command: string, input: Bytes | Uint8Array[], read: Reader): Promise<Ending> {
-    // A terminal on the server would change binary data, so there is none (-T). ssh asks its questions on our own.
+    // A terminal on the server would change binary data, so -T turns it off. ssh still asks for passwords on this
+    // computer's terminal.
     const ssh = spawn('ssh', ['-T', ...this.listArguments(), command]);
     const ended = new Promise<number>((resolve, reject) => {
       ssh.once('error', () => reject(new Failure(missingSsh)));

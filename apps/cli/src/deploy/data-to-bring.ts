@@ -44,6 +44,9 @@ export async function openBackup(text: string, options: SecretOptions): Promise<
   return { id: identify(manifest), backup, secret };
 }
 
+/**
+ * During and after a move, a note in the data directory keeps Jointly from starting here. After it, the note begins so.
+ */
 const finishedMove = 'This data has moved to';
 
 /** The installation that `npm start` runs on this computer. */

@@ -1,3 +1,5 @@
+// Carries out `npm run deploy`, whose options main.ts explains. It runs the installer on the server twice over ssh:
+// first only to check the server, and then with the package and any data to install.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';

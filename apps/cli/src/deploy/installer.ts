@@ -1,4 +1,5 @@
-// Runs the installer on the server, and shows what it says.
+// Runs scripts/server/install.sh on the server, and prints its output. Lines such as "fact: domain=example.org" are
+// meant for this program, so they are collected instead of being printed.
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { Failure } from '@jointly/terminal';
@@ -27,6 +28,7 @@ export async function runInstaller(connection: Connection, run: Omit<ScriptRun, 
     }
   }
   const { status, errors } = await runScript(connection, { ...run, script: 'install.sh', read });
+  // A check that succeeds always reports the domain. Without it, the server has not run the installer at all.
   if (status === 0 && (facts['domain'] || !run.args.includes('--check'))) return facts;
   if (status === 0) throw new Failure(explainTransferFailure(errors));
   throw facts['stopped'] ? new InstallerStopped() : new Failure(explainTransferFailure(errors));

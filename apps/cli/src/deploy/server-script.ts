@@ -41,6 +41,7 @@ export function runScript(
 ): Promise<Ending> {
   // /run is in memory, so the scripts alone can be sent to a server whose disk is full.
   const parent = files.length > 0 ? '/var/tmp' : '/run';
+  // The server's standard input has the secret in its first line, and then a tar archive with all files.
   const lines = [
     'read -r secret',
     `folder=$(mktemp -d ${parent}/jointly-install.XXXXXX)`,

@@ -1,5 +1,6 @@
-// Says whether the id in an argument names something. The argument's name says what it has to be: `clusterId` must be
-// the id of a cluster. The log is asked where it can tell, since a read model may lack what was just recorded.
+// Checks whether an id in a query's arguments names something that exists. The argument's name says what that has to
+// be: `clusterId` must be the id of a cluster. Where possible, this asks the event log, since a read model may still
+// lack what was just recorded.
 import { LRUCache } from 'lru-cache';
 import { associationBook } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -33,6 +34,7 @@ const inStreams = (name: string, ...categories: readonly string[]): IdKind => ({
   },
 });
 
+/** Also accepts one id that has no stream, such as that of the association's own book. */
 const withFixedId = (fixedId: string, { name, exists }: IdKind): IdKind => ({
   name,
   exists: async (id, models) => id === fixedId || exists(id, models),
@@ -84,8 +86,8 @@ const idExists = defineQuery({
 });
 
 /**
- * Things of these types are known only to a viewer who may see them. The id of a split can be worked out from its
- * author's, so a member could otherwise count a competitor's splits.
+ * Things of these types count as unknown unless the viewer may see them. The id of a shared expense (a split) can be
+ * worked out from its payer's id. By trying such ids, a member could otherwise count a competitor's splits.
  */
 const privateTypes = ['RecordedAction', 'Batch'];
 
@@ -104,7 +106,8 @@ export async function isKnownId(id: Argument, { ask, context }: FieldRequest): P
     confirmedIds.set(key, true);
     return true;
   } catch (error) {
-    // The field has its answer, so a read model that is behind must not fail it. A subscription tries again instead.
+    // The field itself is answered already, so it must not fail just because a read model is behind for this check. A
+    // subscription does get the error, since it tries again.
     if (!context.live && error instanceof Error && readKnown(error)) return true;
     throw error;
   }

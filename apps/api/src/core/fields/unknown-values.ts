@@ -1,6 +1,8 @@
-// Keeps a wrong argument from getting a plausible answer, such as the reliability of an enterprise that does not exist.
-// An unknown id makes the field null. An unknown value of a filter leaves the list as it is, since programs rely on
-// getting a list, and is named in `extensions.unknownValues`.
+// Checks that the ids and the filter values in a query's arguments mean something. Otherwise a mistyped argument would
+// get a plausible answer, such as the reliability of an enterprise that does not exist.
+// - An unknown id makes the field null, with the error NOT_FOUND.
+// - An unknown value of a list's filter does not, since programs rely on getting a list. The response names the value
+//   in `extensions.unknownValues` instead. The same holds for an unknown id if the field can't be null.
 import type { Type } from '@nestjs/common';
 import { memoize, sortBy, uniq, uniqBy } from 'es-toolkit';
 import type { RequestContext, UnknownValue } from '../graphql/context';
@@ -9,6 +11,7 @@ import { isFilter } from './arg-decorators';
 import { findIdKind, isKnownId } from './known-ids';
 import type { FieldRequest, Parent, Resolve, Signature } from './resolver';
 
+/** One value that a client has sent, with the names of its field and its argument. */
 type Given = Omit<UnknownValue, 'message'>;
 
 /** No answer names more unknown values than this, and no more values of one argument are checked. */
@@ -24,9 +27,11 @@ export function withKnownValues(parent: Parent, name: string, field: Signature<o
   async function check(given: readonly Given[], answer: unknown, request: FieldRequest): Promise<unknown> {
     if (answer === null || answer === undefined || request.context.past) return answer;
     for (const value of given) {
-      const words = knownValues[value.argument];
-      if (!words) await checkId(value, { Args: Args as Type, canBeNull, entries: listEntries(answer) }, request);
-      else if (!words.isKnown(value.value)) note(value, `This value is not known. ${words.advice}`, request.context);
+      // A filter that takes any text declares which texts it knows. Every other checked argument is an id.
+      const vocabulary = knownValues[value.argument];
+      if (!vocabulary) await checkId(value, { Args: Args as Type, canBeNull, entries: listEntries(answer) }, request);
+      else if (!vocabulary.isKnown(value.value))
+        note(value, `This value is not known. ${vocabulary.advice}`, request.context);
     }
     return answer;
   }
@@ -69,7 +74,9 @@ async function checkId(id: Given, { Args, canBeNull, entries }: Answered, reques
   note(id, notFound(kind.name).message, request.context);
 }
 
-/** The values are sorted, so that a subscription recognises an unchanged answer. */
+/**
+ * Adds a value to `extensions.unknownValues`. They are sorted, so that a subscription recognises an unchanged answer.
+ */
 function note(given: Given, message: string, context: RequestContext): void {
   const toKey = ({ field, argument, value }: UnknownValue) => `${field} ${argument} ${value}`;
   const unknown = { ...given, value: given.value.slice(0, 100), message };

@@ -1,4 +1,7 @@
-// The header Jointly-Absent-Fields, with which a request overrides the setting JOINTLY_ABSENT_FIELDS.
+// Some mutations replace an earlier entry. If a client leaves out a field of such a mutation, the field keeps its
+// earlier value, although releases up to 0.6 cleared it. The setting JOINTLY_ABSENT_FIELDS chooses between the two
+// meanings for a server. This file reads the header Jointly-Absent-Fields, which overrides that setting for one
+// request.
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { Fault } from '../http/fault';
 import { sendFault } from '../http/respond';

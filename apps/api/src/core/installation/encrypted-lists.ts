@@ -1,7 +1,10 @@
 import { unwrap, wrap, type SharedFiles } from '@jointly/privacy';
 import type { Installation } from '@jointly/installation';
 
-/** Keeps lists that don't belong in the log, each in one encrypted file that all servers share. */
+/**
+ * Stores lists that must not be in the permanent event log, such as requests to join and the devices that get
+ * notifications. Each list is one encrypted file, which all servers of an installation share.
+ */
 export class EncryptedLists<Entry> {
   private readonly files: SharedFiles;
 

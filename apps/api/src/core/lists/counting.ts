@@ -7,15 +7,17 @@ import { PerRequest } from '../graphql/per-request';
 import type { Connection } from '../graphql/types/connection';
 import { readKnown } from '../http/fault';
 
-/** The work that one request may spend on counting, in all its lists together. It is 5,000 entries of most lists. */
+/**
+ * The cost that one request may spend on counting all its lists. In most lists an entry costs 2, which allows 5,000.
+ */
 const mostWork = 10_000;
-/** A subscription counts again after each write, and is not charged for that. The cost of its field covers this many. */
+/** A subscription counts again after each write, and is not charged for that. So it counts only this many entries. */
 const mostInSubscription = 1_000;
 const entriesAtOnce = 250;
 
 type ReadPage = (page: PageArgs) => Promise<Connection<unknown> | null>;
 
-/** The work that a request has left, once its earlier counts are done. So its lists are counted one after another. */
+/** What a request has left of `mostWork`. It is a promise, so that each count waits for the one before it. */
 const allowances = new PerRequest<Promise<number>>();
 
 /**
@@ -23,24 +25,25 @@ const allowances = new PerRequest<Promise<number>>();
  * @param costOfPage the cost of the list's field, which covers 100 entries
  */
 export function countEntries(read: ReadPage, costOfPage: number, context: RequestContext): Promise<number | null> {
-  // Its faults are passed on, since a count that is null for a moment would show that somebody has written.
+  // In a subscription, an error is not turned into null. A count that is null for a moment would reveal that somebody
+  // has just recorded something.
   if (context.live) return countUpTo(mostInSubscription, read);
   const costOfEntry = Math.max(2, costOfPage / 100);
   const allowance = allowances.get(context) ?? Promise.resolve(mostWork);
   const spend = (entries: number) => context.spend?.(entries * costOfEntry);
   const count = allowance.then((work) => countUpTo(work / costOfEntry, read, spend)).catch(nullIfRefused);
   // A count that was given up has used the whole allowance.
-  const rest = Promise.all([allowance, count.catch(() => null)]).then(([work, entries]) =>
+  const workLeft = Promise.all([allowance, count.catch(() => null)]).then(([work, entries]) =>
     entries === null ? 0 : work - entries * costOfEntry,
   );
-  allowances.set(context, rest);
+  allowances.set(context, workLeft);
   return count;
 }
 
 async function countUpTo(most: number, read: ReadPage, spend?: (entries: number) => void): Promise<number | null> {
   let count = 0;
   let after: string | null = null;
-  // An auditor's pages can be short, so each page that has a successor counts as full here.
+  // An auditor's pages can be short, since hidden entries are left out. So the limit counts every page as a full one.
   for (let entriesRead = 0; entriesRead < most; entriesRead += entriesAtOnce) {
     const page = await read({ first: entriesAtOnce, after });
     if (!page) return null;

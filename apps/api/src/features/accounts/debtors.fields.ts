@@ -1,4 +1,5 @@
-// Says who is behind a treasurer's tasks to record members' payments.
+// The query `dueDebtors` lists the members whose bills are overdue or due within a week, with one sum for each member.
+// Pages use it to show a treasurer one task, such as "3 members owe 565.28 EUR", instead of one for each joint action.
 import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { compact, sortBy, sumBy, uniq } from 'es-toolkit';
@@ -30,8 +31,8 @@ export const dueDebtors = defineField('Query', 'dueDebtors', {
   args: DueDebtorsArgs,
   cost: 1_000,
   waitsFor: [accounts, consortia],
-  async answer(viewer, { book: asked }, models) {
-    const book = asked && asked !== associationBook ? asked : null;
+  async answer(viewer, { book: askedBook }, models) {
+    const book = askedBook && askedBook !== associationBook ? askedBook : null;
     if (!(await mayEnterOn(associationBook, book, viewer, models))) return [];
     const now = models.clock.now();
     const dueClock = await models.accounts.dueClock(now);

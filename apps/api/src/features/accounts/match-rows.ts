@@ -1,4 +1,7 @@
-// Matches the rows of a bank statement with parties and bills, and loads the accounts that this needs.
+// Finds for each row of a bank statement who paid or was paid, and which bills the row settles.
+//
+// A row can be recorded in parts. If a row has 100.00, and 60.00 of it are in the books already, the other 40.00 are
+// called its `rest`. Only that amount is matched.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { compact, union, uniq, zipWith } from 'es-toolkit';
 import { matchBankRows } from '@jointly/bank-statements';
@@ -10,11 +13,15 @@ import { findSurePayer, matchOnOwnDays } from './members-rows';
 import { loadTrial } from './payment-effects';
 import { partSuggester } from './row-parts';
 
-/** Matches each row, or its rest if a part is recorded. Programs enter the whole of a sure row, so a rest is never sure. */
-function matchRests({ list, payments, rows, known, recorded, parts }: ComparedList) {
+/**
+ * Matches the unrecorded amount of each row with the bills that are open today. A partly recorded row is never called
+ * SURE, because client programs enter the whole amount of such a row without asking anybody.
+ */
+function matchUnrecordedAmounts({ list, payments, rows, known, recorded, parts }: ComparedList) {
   const rests = zipWith(rows, payments, (row, payment) => {
     const { minor, currency } = parseMoney(row.amount, row.currency ?? list.currency);
-    const rest = money(recorded.has(row) ? 0 : minor - Math.abs(sumMinor(parts.get(row) ?? [])), currency);
+    const recordedMinor = recorded.has(row) ? minor : Math.abs(sumMinor(parts.get(row) ?? []));
+    const rest = money(minor - recordedMinor, currency);
     return { row, rest, payment: { ...payment, amount: formatMoney(rest) } };
   });
   const isRecorded = (index: number) => recorded.has(orThrow(rows[index], 'the row of a payment'));
@@ -30,7 +37,10 @@ function matchRests({ list, payments, rows, known, recorded, parts }: ComparedLi
   });
 }
 
-/** A new trial posts the account's waiting payments, so other requests are answered between two accounts. */
+/**
+ * Loads a copy of each party's account, on which payments can be tried without recording them. Making such a copy takes
+ * time, so the server answers other requests between two accounts.
+ */
 async function loadTrials(partyIds: readonly string[], bookId: string | null, models: ReadModels) {
   const trials = new Map<string, PaymentTrial | undefined>();
   for (const partyId of partyIds) {
@@ -40,10 +50,14 @@ async function loadTrials(partyIds: readonly string[], bookId: string | null, mo
   return trials;
 }
 
-/** Returns a match for each row, with its rest and its suggested parts, and the items that these name, by their ids. */
+/**
+ * Returns the `matches`, one for each row, and the bills that they name (`items`). A member's payment is matched with
+ * the bills that were open on the day of its row. For a row that names several parties, `openParts` suggests how to
+ * split it.
+ */
 export async function matchRowsOnOwnDays(comparison: ComparedList, bookId: string | null, models: ReadModels) {
   const { list, known } = comparison;
-  const matchedRows = matchRests(comparison);
+  const matchedRows = matchUnrecordedAmounts(comparison);
   const sharedRows = matchedRows.filter(({ row, rest }) => rest.minor > 0 && row.partyIds.length > 1);
   const sharingIds = sharedRows.flatMap(({ row }) => row.partyIds).filter((id) => id.startsWith('enterprise_'));
   const payerIds = union(compact(matchedRows.map(findSurePayer)), sharingIds);

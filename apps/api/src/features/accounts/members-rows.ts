@@ -1,5 +1,6 @@
-// Finds what the rows of a bank statement will do on members' accounts. The statement can be weeks old, so each row is
-// compared with the bills that were open on its own day.
+// Works out which bills a member's payment in a bank statement settles, and what else it does to the member's account.
+// The statement can be weeks old, so each row is compared with the bills that were open on the row's own day. For
+// example, a payment of 3 March is not taken to be meant for a bill of 20 March just because their amounts are equal.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { difference, sortBy, xor } from 'es-toolkit';
 import { findFittingBills, referencesIn, type BankRow, type Known, type Match } from '@jointly/bank-statements';
@@ -18,15 +19,22 @@ export interface Book {
   readonly currency: string;
   readonly timeZone: string;
   readonly bills: Known['bills'];
-  /** A trial of the account of each member who surely paid a row, or may have paid a part of one. */
+  /**
+   * A copy of the account of each member who surely paid a row, or may have paid a part of one. Payments are tried on
+   * these copies, and nothing is recorded.
+   */
   readonly trials: ReadonlyMap<string, PaymentTrial | undefined>;
 }
 
-/** The member whose payment a row surely is. */
+/** Returns the id of the member who paid, if the row is an incoming payment and its match is certain. */
 export const findSurePayer = ({ row, match: { certainty, partyId } }: MatchedRow): string | undefined =>
   certainty === 'SURE' && row.direction === 'IN' && partyId?.startsWith('enterprise_') ? partyId : undefined;
 
-/** Gives each sure payment of a member the bills of its day, and its effect. Earlier days come first. */
+/**
+ * Returns the match of each row. Where the payer is certainly a member, the match gets the bills of the row's day and
+ * the payment's effect. The rows are tried in the order of their days, since each one changes what is open for the
+ * next.
+ */
 export async function matchOnOwnDays(rows: readonly MatchedRow[], book: Book): Promise<MatchedRow['match'][]> {
   const matches = rows.map(({ match }) => match);
   for (const [index, matched] of sortBy([...rows.entries()], [([, { row }]) => row.day])) {
@@ -37,7 +45,8 @@ export async function matchOnOwnDays(rows: readonly MatchedRow[], book: Book): P
     const paidAt = startOfDate(day, book.timeZone);
     const billIds = chooseBills(matched, listAskedFor(trial, paidAt, book), book);
     const effect = trial.add({ minor: parseMoney(amount, book.currency).minor, paidAt, reference, billIds });
-    // A payment that came before its bills still names them, if it settles just the bills that fit it today.
+    // A payment can be older than the bills that it ends up settling. If these are exactly the bills that fit it today,
+    // the match keeps them.
     const paysFittingBills = billIds.length === 0 && xor(effect.itemIds, matched.match.itemIds).length === 0;
     matches[index] = { ...matched.match, itemIds: paysFittingBills ? matched.match.itemIds : billIds, effect };
   }
@@ -50,6 +59,7 @@ export function listBillsOnDay({ day, direction }: BankRow, partyId: string, boo
   return trial ? listAskedFor(trial, startOfDate(day, book.timeZone), book) : [];
 }
 
+/** Lists the bills that were open at this time, without instalments that were not due soon. */
 const listAskedFor = (trial: PaymentTrial, paidAt: Instant, { bookId, currency }: Book) =>
   trial
     .listOpenOn(paidAt)
@@ -59,7 +69,11 @@ const listAskedFor = (trial: PaymentTrial, paidAt: Instant, { bookId, currency }
     })
     .map(({ itemId: id, open }) => ({ id, open: formatMoney(money(open, currency)) }));
 
-/** A bill whose reference the row has comes first. Otherwise the row names bills only if its amount leaves no doubt. */
+/**
+ * Chooses the bills that a payment is meant for. A bill is chosen if the row has its payment reference. Without such a
+ * reference, bills are chosen only if their amounts add up to the row's in a way that leaves no doubt.
+ * @param bills the member's bills that were open on the row's day
+ */
 function chooseBills({ row, match }: MatchedRow, bills: ReturnType<typeof listAskedFor>, book: Book) {
   const references = referencesIn(row);
   const referredIds = idsOf(book.bills.filter(({ paymentReference }) => references.includes(paymentReference)));
@@ -68,7 +82,8 @@ function chooseBills({ row, match }: MatchedRow, bills: ReturnType<typeof listAs
   const namedIds = idsOf(bills).filter((id) => referredIds.includes(id));
   if (!namedIds.every((id) => fittingIds.includes(id))) return namedIds;
   if (fittingIds.length > 0) return fittingIds;
-  // `match` has the bills that the amount fits today. With the member's reference, they must have been open on its day.
+  // `match` has the bills that fit the amount today. If the row has only the member's own reference, nothing but the
+  // amount speaks for them. They are then chosen only if they were open on the row's day too.
   const wereOpen = difference(match.itemIds, idsOf(bills)).length === 0;
   return wereOpen || !match.isByMemberReference ? match.itemIds : [];
 }

@@ -1,4 +1,5 @@
-// What a member's payment will do to its account, for the people who enter and approve it.
+// Describes what a member's payment will do to the member's account, for the people who enter and approve it. For
+// example, a payment of 100.00 settles two bills of 40.00, and leaves a credit of 20.00.
 import { Type } from '@sinclair/typebox';
 import {
   accountStream,
@@ -30,7 +31,9 @@ export const paymentEffectShape = defineDocument(
   },
 );
 
-/** Undefined if the party has no account in the book yet. */
+/**
+ * Loads a copy of a party's account, on which payments can be tried. Undefined if it has no account in the book yet.
+ */
 export async function loadTrial({ bookId, partyId }: Pick<ItemDocument, 'bookId' | 'partyId'>, models: ReadModels) {
   const { state } = await models.load<AccountState>(accountStream(models.association, partyId, bookId ?? undefined));
   const association = await models.load<ActiveAssociation>(associationStream(models.association));

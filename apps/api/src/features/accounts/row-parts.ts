@@ -1,4 +1,7 @@
-// Suggests how a row of a bank statement is split, such as one transfer with the references of two members.
+// Suggests how to split a row of a bank statement that pays for several parties. For example, one transfer of 70.00 has
+// the payment references of two members, who owe 30.00 and 40.00. It is then split into these two amounts.
+//
+// Some parts of a row may be in the books already. `rest` is the amount that is not, in minor units.
 import { Type } from '@sinclair/typebox';
 import { difference, sumBy, uniq, uniqBy } from 'es-toolkit';
 import { idSchema } from '@jointly/domain';
@@ -21,7 +24,10 @@ interface Payable {
   readonly amounts: readonly number[];
 }
 
-/** Gives each party all that it is asked to pay, or else an equal share if each has a bill of that amount. */
+/**
+ * Divides `rest` among the parties. Each gets the sum of its bills, if these sums add up to `rest`. Otherwise each gets
+ * an equal share, if each has a bill of just that amount. If neither fits, the result is empty.
+ */
 function findShares(rest: number, payables: readonly Payable[]): number[] {
   if (payables.length === 1) return [rest];
   const totals = payables.map(({ amounts }) => sumBy(amounts, (minor) => minor));
@@ -30,7 +36,7 @@ function findShares(rest: number, payables: readonly Payable[]): number[] {
   return payables.every(({ amounts }) => amounts.includes(share)) ? payables.map(() => share) : [];
 }
 
-/** The references in a row say whose money it is. Without several, the names in its text count too. */
+/** If a row has the payment references of several parties, it is theirs. Otherwise the names in its text count too. */
 function listParties({ referred, partyIds }: Row): readonly string[] {
   const referredIds = uniq(referred.map(({ partyId }) => partyId));
   return referredIds.length > 1 ? referredIds : partyIds;
@@ -43,21 +49,21 @@ export function partSuggester({ known, parts, list: { currency } }: ComparedList
   return (row: Row, rest: number) => {
     const partyIds = listParties(row);
     if (partyIds.length < 2 || rest === 0) return [];
-    const recordedIds = (parts.get(row) ?? []).flatMap((part) => part.partyIds);
-    const namedIds = row.referred
+    const recordedPartyIds = (parts.get(row) ?? []).flatMap((part) => part.partyIds);
+    const referredBillIds = row.referred
       .flatMap(({ paymentReference }) => billsByReference.get(paymentReference) ?? [])
       .flatMap(({ id, debtBillIds = [id] }) => debtBillIds);
-    const payables = difference(partyIds, recordedIds).map((partyId) => {
+    const payables = difference(partyIds, recordedPartyIds).map((partyId) => {
       const openItems = (itemsByParty.get(partyId) ?? []).filter(({ direction }) => direction === row.direction);
       const billsOnDay = listBillsOnDay(row, partyId, book);
-      const namedBills = uniqBy([...billsOnDay, ...openItems], ({ id }) => id).filter(({ id }) =>
-        namedIds.includes(id),
+      const referredBills = uniqBy([...billsOnDay, ...openItems], ({ id }) => id).filter(({ id }) =>
+        referredBillIds.includes(id),
       );
       // A party that owed nothing on the row's day may have paid in advance.
       const askedBills = billsOnDay.length > 0 ? billsOnDay : openItems.filter(({ isSetAside }) => !isSetAside);
-      const bills = namedBills.length > 0 ? namedBills : askedBills;
+      const bills = referredBills.length > 0 ? referredBills : askedBills;
       const amounts = bills.map(({ open }) => Math.round(Number(open) * 10 ** currencyDigits(currency)));
-      return { partyId, amounts, itemIds: idsOf(namedBills) };
+      return { partyId, amounts, itemIds: idsOf(referredBills) };
     });
     const shares = findShares(rest, payables);
     return payables.map(({ partyId, itemIds }, index) => {

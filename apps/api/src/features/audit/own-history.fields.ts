@@ -1,5 +1,5 @@
-// What happened to a member in a joint action, for that member. The numbers of events are left out, also in cursors,
-// since the gaps between them would show how much competitors did meanwhile.
+// The field `myHistory` tells a member what it did in a joint action and what happened to it there. It never shows the
+// numbers of the events, not even in cursors, since the gaps between them would reveal how much competitors did.
 import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { mapAsync, upperFirst } from 'es-toolkit';

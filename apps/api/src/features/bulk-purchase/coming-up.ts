@@ -1,3 +1,5 @@
+// Supplies the entries of bulk purchases to a member's list "Coming up": goods that are expected, or wait to be
+// collected.
 import { flatMapAsync } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import { daysAfter, idsOf, indexBy } from '@jointly/kernel';
@@ -8,6 +10,7 @@ import { searchLimit } from '../joint-actions/tasks';
 /** Few groups record who has collected, so the reminder ends by itself. */
 const daysToCollect = 14;
 
+/** Returns one entry or none: the expected day of the delivery, or after it the place where the goods wait. */
 async function findCollection(action: ActionDocument, models: ReadModels): Promise<Appointment[]> {
   const { id: subjectId, title, collection: place, deliveryAt } = action;
   const now = models.clock.now();

@@ -1,3 +1,5 @@
+// The query `knownPriceDeal` calculates the price that members would be offered in a bulk purchase, and what they would
+// pay alone. The form that opens a purchase shows this while a coordinator is still typing.
 import { Value } from '@sinclair/typebox/value';
 import {
   associationStream,

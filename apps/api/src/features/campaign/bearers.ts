@@ -1,5 +1,6 @@
-// Who bears a campaign's costs follows from the campaign, its funding and its accounts. So the proposal's own stream
-// can't say it.
+// Shows the person who approves a change of a campaign how its costs would then be divided among members, grantors and
+// the association. The domain does the calculation. It needs the campaign, its funding and its accounts, which are
+// three streams of events, so this file loads those that the proposal does not come with.
 import {
   campaignStream,
   CorrectGrant,
@@ -23,9 +24,11 @@ import { stateLoader } from '../../core/queries/states';
 
 const loadCampaign = stateLoader<Campaign>(campaignStream);
 const loadFund = stateLoader<FundingState>(fundingStream);
-const loadPool = stateLoader<SharingOutState>(sharingOutStream);
+const loadAccountTotals = stateLoader<SharingOutState>(sharingOutStream);
 
+/** @param state the state of the proposal's stream: the funding for a change of a grant, and otherwise the campaign */
 async function describeBearers({ type, data }: RecordedEvent, state: unknown, models: ReadModels) {
+  // `said` is the input of the command that waits for approval.
   const input = data['said'] as JsonObject;
   if (data['command'] === CorrectGrant.type || data['command'] === WithdrawGrant.type) {
     const fund = state as FundingHistory;
@@ -36,7 +39,7 @@ async function describeBearers({ type, data }: RecordedEvent, state: unknown, mo
   if (!isEnd && type !== 'CampaignCostRecorded') return {};
   const campaign = state as Campaign;
   const { campaignId } = campaign;
-  const known = { fund: await loadFund(campaignId, models), pool: await loadPool(campaignId, models) };
+  const known = { fund: await loadFund(campaignId, models), pool: await loadAccountTotals(campaignId, models) };
   return isEnd
     ? describeBearersAtEnd(campaign, known, input)
     : describeBearersWithCost(campaign, known, data['costId'] as string);

@@ -3,7 +3,7 @@ import { daysAfter } from '@jointly/kernel';
 import { wholeList } from '@jointly/read-models';
 import type { Appointment, FindAppointments } from '../joint-actions/appointment';
 
-/** Finds the fairs that the member has joined, until their day is over. */
+/** Finds the fairs for a member's list "Coming up": those for which it has pledged money, until their day is over. */
 export const findJoinedFairs: FindAppointments = async (member, models) => {
   const { entries } = await models.campaigns.campaigns(wholeList);
   return flatMapAsync(entries, async ({ id: subjectId, title, fair, ended }): Promise<Appointment[]> => {

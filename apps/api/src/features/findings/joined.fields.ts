@@ -1,4 +1,5 @@
-// The part of the auditor's review that lists who got a mandate by the association's link, without a signed paper.
+// Lists for auditors the people who joined through the association's invitation link. Each got a mandate, which is the
+// right to act for a member, from two officers and without a signed document. So an auditor may want to check them.
 import { ArgsType } from '@nestjs/graphql';
 import { sortBy } from 'es-toolkit';
 import type { Instant } from '@jointly/kernel';

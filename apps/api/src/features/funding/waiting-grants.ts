@@ -1,5 +1,9 @@
-// A late grant replaces its sender's waiting one with the same grantor and paper. Grantors' names are encrypted in the
-// log, and no decision can read them, so they are compared here.
+// Handles the mutation `addLateGrant`, which adds a grant to a funding and needs a second person's approval.
+//
+// If somebody sends the same grant again while it waits, as to correct its amount, the new one replaces the first. It
+// is the same grant if it has the same grantor and the same attached document. The domain can't compare grantors'
+// names, since they are encrypted in the log. So they are compared here, and the command gets the result as
+// `sameGrantorAs`.
 import { AddLateGrant } from '@jointly/domain';
 import { isSealed, sealedAt } from '@jointly/kernel';
 import { proposals, wholeList } from '@jointly/read-models';

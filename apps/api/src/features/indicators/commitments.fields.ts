@@ -1,4 +1,5 @@
-// The commitments behind a figure such as "15 of 16 kept".
+// Lists the single commitments that a figure such as "15 of 16 kept" counts, for a period or for one member. A
+// commitment is something that a member had to do by a deadline, such as to pay a bill or to deliver goods.
 import { Type } from '@sinclair/typebox';
 import { countedCommitmentShape, listCommitments } from '@jointly/indicators';
 import type { EnterpriseId } from '@jointly/kernel';

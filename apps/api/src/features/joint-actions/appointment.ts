@@ -1,4 +1,5 @@
-// An entry of what lies ahead for a member, as each kind of joint action supplies it.
+// Defines an entry of a member's list "Coming up", such as a booking or a meeting. Each kind of joint action finds its
+// own entries, with a function of the type `FindAppointments`.
 import { Type, type Static } from '@sinclair/typebox';
 import { idSchema, instantSchema } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';

@@ -1,4 +1,5 @@
-// A member can dismiss invitations, and reminders to collect its goods.
+// A member can dismiss an invitation to a joint action, or a reminder to collect its goods, so that its home page no
+// longer shows it. This file has the mutation for that, and the filter that leaves dismissed entries out of lists.
 import { ID } from '@nestjs/graphql';
 import { dismissalsStream, SetReminder, type Dismissals } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -11,6 +12,7 @@ import type { ToDo } from './tasks';
 
 const loadDismissals = stateLoader<Dismissals>(dismissalsStream);
 
+/** Leaves out the entries that their member has dismissed. An entry without a `dismissalId` can't be dismissed. */
 export const keepUndismissed = <Entry extends Pick<ToDo, 'enterpriseId' | 'dismissalId'>>(
   entries: readonly Entry[],
   models: ReadModels,

@@ -1,3 +1,5 @@
+// The filters and orders of the query `jointActions`, which lists purchases, sales and all other joint actions
+// together.
 import { ID } from '@nestjs/graphql';
 import { jointActionKindSchema, type JointActionKind } from '@jointly/indicators';
 import type { Instant } from '@jointly/kernel';

@@ -21,6 +21,7 @@ export const actionKind = defineField(JointAction, 'actionKind', {
   resolve: findActionKind,
 });
 
+/** If the joint action has no `openedAt`, the time is that of its first event, whose number is `since`. */
 export const findOpeningTime = ({ openedAt, since }: Pick<Listed, 'openedAt' | 'since'>, models: ReadModels): Instant =>
   openedAt ?? eventAt(since, models).event.recordedAt;
 

@@ -2,7 +2,10 @@ import { flatMapAsync } from 'es-toolkit';
 import { wholeList } from '@jointly/read-models';
 import type { Appointment, FindAppointments } from '../joint-actions/appointment';
 
-/** Finds the sales with a contract for which the member has promised goods, and has delivered none yet. */
+/**
+ * Finds the sales for a member's list "Coming up": those that have a contract, and for which the member has promised
+ * goods but delivered none yet.
+ */
 export const findGoodsToDeliver: FindAppointments = async (member, { jointSales, clock }) => {
   const { entries } = await jointSales.sales(wholeList);
   return flatMapAsync(entries, async ({ id: subjectId, title, phase, contract }): Promise<Appointment[]> => {

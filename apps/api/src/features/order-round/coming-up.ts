@@ -1,3 +1,4 @@
+// Supplies the entries of order rounds to a member's list "Coming up". A basket is what one member orders in a round.
 import { compact, flatMapAsync } from 'es-toolkit';
 import { daysAfter } from '@jointly/kernel';
 import type { Appointment, FindAppointments } from '../joint-actions/appointment';
@@ -5,7 +6,7 @@ import { searchLimit } from '../joint-actions/tasks';
 import { loadPlaces } from './places';
 import { loadRound } from './reading';
 
-/** A round's goods are handed out on the day on which they come. */
+/** Goods are usually handed out on the day on which they arrive, so the entry disappears after this many days. */
 const daysToCollect = 2;
 
 /** Finds the member's baskets whose goods are expected on a known day, or have just arrived. */

@@ -1,4 +1,7 @@
-// What members still owe each other. An erasure and a closing must not overlook it.
+// Finds what members still owe each other, as after one of them has paid a shared bill. Whoever approves the erasure of
+// a member's data or the closing of the association must see these debts first.
+//
+// In a proposal's event, `said` is the input of the command that waits for approval.
 import { groupBy, isEqual, sumBy } from 'es-toolkit';
 import { CloseAssociation, EraseEntry, keyOfPair, listChanges, refusal, type FieldChange } from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
@@ -10,7 +13,7 @@ import { filterAsync } from '../../core/queries/filter-async';
 import { defineQuery } from '../../core/queries/query';
 import { loadEnterprise } from '../../core/queries/states';
 
-/** Lists one sum for each two members. Nothing is owed to an erased member. */
+/** Adds up the debts for each pair of debtor and creditor. Debts to an erased member are left out. */
 export function listOpenMemberDebts(
   debts: Awaited<ReturnType<ReadModels['recordedActions']['openDebts']>>,
   models: ReadModels,
@@ -26,8 +29,12 @@ export function listOpenMemberDebts(
 }
 
 /**
- * The debts that prevent an erasure. For handlers, which show the answer only to those whom the command accepts.
- * A payer can't make itself the debtor of a member that never confirmed its split, by marking and withdrawing it.
+ * Lists the debts that prevent a member's erasure. It checks no rights, so a handler may show the answer only to
+ * somebody who is allowed to send the command.
+ *
+ * One kind of debt does not count. A payer could name any member in a split, mark its share as repaid and withdraw the
+ * split. The payer would then owe that member money, and block its erasure. So a payer's debt counts only if the other
+ * member has confirmed the split.
  */
 export const openDebtsOfMember = defineQuery({
   waitsFor: [recordedActions],
@@ -36,13 +43,16 @@ export const openDebtsOfMember = defineQuery({
     const open = (await models.recordedActions.debtsOfMember(id)).filter((debt) => debt.open > 0);
     const confirmed = await filterAsync(open, async ({ recordedActionId, debtorId, creditorId }) => {
       const [record] = await models.recordedActions.recordsById([recordedActionId]);
-      return record?.split?.by !== debtorId || record.linkedFirms?.[creditorId] !== undefined;
+      const isOwedByPayer = record?.split?.by === debtorId;
+      // `linkedFirms` has an entry for each member that has confirmed the split.
+      const hasCreditorConfirmed = record?.linkedFirms?.[creditorId] !== undefined;
+      return !isOwedByPayer || hasCreditorConfirmed;
     });
     return listOpenMemberDebts(confirmed, models);
   },
 });
 
-/** Refuses to approve an erasure if its debts are no longer those that were proposed to be waived. */
+/** The proposal of an erasure lists the debts that it waives. This refuses the approval if another debt is open now. */
 export async function requireSameDebts(context: MutationContext, step: { readonly type: string }, input: JsonObject) {
   const { repeated } = await context.rehearsed().send(step, input);
   const { id, memberDebts } = input['said'] as { readonly id: string; readonly memberDebts: JsonObject[] };
@@ -58,7 +68,9 @@ export async function debtsAtClosing({ data }: RecordedEvent, models: ReadModels
   return memberDebts.length > 0 ? listChanges({}, { memberDebts }, {}) : [];
 }
 
-/** Names the firm that an erasure is about. The code of the reason means nothing to its approver. */
+/**
+ * Adds the firm to what the approver of an erasure is shown, and removes the reason, which is only an internal code.
+ */
 export function nameErasedFirm(changes: FieldChange[], { data }: RecordedEvent): FieldChange[] {
   if (data['command'] !== EraseEntry.type) return changes;
   const firm = listChanges({}, { enterpriseId: (data['said'] as JsonObject)['id'] ?? null }, {});

@@ -1,5 +1,6 @@
-// The figures of a plan's targets as members may see them. Exact savings or kept obligations could reveal the figures of
-// one competitor.
+// A cluster's plan has targets, such as "save 5,000 EUR". This file calculates how far they are reached, as ordinary
+// members may see it. Members are competitors, and exact figures could reveal what one of them saved or failed to pay.
+// So the figures are rounded down, and savings count only once their quarter is over.
 import type { Static } from '@sinclair/typebox';
 import type { targetSchema } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -20,8 +21,8 @@ interface SavingQuestion {
 }
 
 /**
- * Adds up a cluster's part of all finished quarters, as `groupResults` does for the last four. A figure that followed
- * each entry would show a member's write-off as it happens.
+ * Adds up a cluster's savings in all finished quarters, as `groupResults` does for the last four. If the sum changed
+ * with each entry, members could see the moment at which a competitor's debt is written off.
  */
 export async function readSavedForMembers(viewer: Viewer, { clusterId, end }: SavingQuestion, models: ReadModels) {
   const { foundedAt, currency } = await requireAssociation(models);
@@ -35,6 +36,7 @@ export async function readSavedForMembers(viewer: Viewer, { clusterId, end }: Sa
   return addUpShown(ofCluster, currency);
 }
 
+/** Counts the members that took part and have kept at least one obligation. `k` is the number of kept ones. */
 async function countKeepers(scope: Scope, end: Instant | undefined, { indicators }: ReadModels): Promise<number> {
   const { members } = (await indicators.participation(scope, end)).figure;
   return members.filter(({ tookPart, obligations }) => tookPart > 0 && obligations.k > 0).length;
@@ -57,7 +59,7 @@ export async function coarseFiguresAt(
   const showsKept = (await countKeepers(scope, end, models)) >= smallestGroup;
   function coarsen(findFigure: FindFigure, target: Static<typeof targetSchema>): Figure {
     const tenth = new Decimal(target.value).div(10);
-    // The saving is always called incomplete, since the truth would tell whether something is left out.
+    // The saving is always marked as incomplete. A true mark would reveal whether some member's figure is hidden.
     if (target.indicator === 'SAVED')
       return { value: saved && roundDown(moneyToDecimal(saved), tenth), isIncomplete: true };
     const figure = findFigure(target);

@@ -10,8 +10,9 @@ import { waitsFor } from './proposal.fields';
 import { addInvolvement, mayDecide } from './rights';
 
 /**
- * Whether the viewer approves in place of an officer whose firm has paid. A payment that is moved from such a firm to
- * another member would show that member's losses and credit, so moved payments are left out.
+ * An officer can't approve a payment of their own firm, so somebody who does not keep the books may have to. This says
+ * whether the viewer is such a stand-in. It is false for a payment that is moved from that firm to another member,
+ * since its effect would reveal the other member's credit and written-off debts.
  */
 async function standsIn(viewer: Viewer, proposalId: string, models: ReadModels): Promise<boolean> {
   const [proposal] = await models.proposals.byIds([proposalId]);

@@ -3,6 +3,7 @@ import { indexBy } from '@jointly/kernel';
 import type { FindAppointments } from '../joint-actions/appointment';
 import { searchLimit } from '../joint-actions/tasks';
 
+/** Finds the bookings for a member's list "Coming up": those that are confirmed or in use, and have not ended. */
 export const findNextBookings: FindAppointments = async (enterprise, models) => {
   const filter = { enterprise, statuses: ['CONFIRMED', 'IN_USE'] } as const;
   const { entries } = await models.bookings.bookings({ first: searchLimit }, filter);

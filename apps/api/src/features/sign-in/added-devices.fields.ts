@@ -1,5 +1,6 @@
-// Whoever borrows a phone can add a device of their own. This query shows each added device to its owner, and an
-// officer's devices to the other officers too, so that none goes unnoticed.
+// A person who is signed in can sign in a further device. So could anybody who borrows their phone for a minute. To
+// make sure that this is noticed, `addedDevices` shows people the devices that were lately added in their name. An
+// officer's devices are shown to the other officers too.
 import { Type } from '@sinclair/typebox';
 import { flatMapAsync, sortBy, uniq } from 'es-toolkit';
 import { idSchema, instantSchema, personIdSchema } from '@jointly/domain';

@@ -1,4 +1,5 @@
-// Finds the events that a restore has lost. They are the last events of each association in an earlier log.
+// Restoring a backup loses the events that were recorded after it was made. A restore sets the earlier log aside, so
+// this file can find those events by comparing that log with the present one, for each association.
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { maxBy } from 'es-toolkit';

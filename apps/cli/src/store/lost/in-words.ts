@@ -1,5 +1,5 @@
-// Writes lost events as lines for the officers who enter them again. No read model has these events, so names and
-// titles are taken from the earlier log itself.
+// Describes the events that were lost when a backup was restored, one line for each, so that officers can enter them
+// again. No read model has these events, so names and titles are taken from the log from before the restore.
 import { compact } from 'es-toolkit';
 import { listPermitIds } from '@jointly/audit';
 import { allEvents, AssociationErased, ErasureRecordAccepted, findTimeZone, findTitle } from '@jointly/domain';
@@ -23,7 +23,9 @@ const instantPattern = /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z/g;
 
 const isPartyId = (id: string): boolean => /^(enterprise|person|supplier)_/.test(id);
 
-/** The system records an erasure, but the operator has to repeat it. */
+/**
+ * Whether nobody has to enter the event again. The system records erasures too, but the operator has to repeat them.
+ */
 const isAutomatic = (event: RecordedEvent): boolean =>
   isBookkeeping(event) && event.type !== AssociationErased.type && event.type !== ErasureRecordAccepted.type;
 

@@ -25,8 +25,8 @@ export async function printLostEvents(named: string | undefined, options: Option
     );
   }
   console.error(`These events are only in ${earlier}. Give each association’s officers their own part.${advice}`);
-  // The present keys open the names of people whose erasure was lost. A folder that `backup restore` set aside has those
-  // of people who joined after the backup.
+  // Names are encrypted in the log, so two sets of keys are tried. The restored keys open the names of people whose
+  // erasure was lost. The keys that `backup restore` set aside open those of people who joined after the backup.
   const allKeys = compact([keysIfAny(options.dataDir), keysIfAny(earlier)]);
   if (allKeys.length === 0)
     console.error('The keys can’t be opened, so ids stand for names. Check JOINTLY_MASTER_KEY.');

@@ -1,4 +1,6 @@
-// Adds up the costs of the fields that an operation selects.
+// Estimates the cost of a GraphQL operation before it runs, so that one that is too expensive can be refused. A field
+// costs what it declares, or else 1. What is selected inside a page counts once for each entry that is asked for, so
+// with `first: 20` it counts 20 times.
 import {
   getNamedType,
   isCompositeType,
@@ -56,7 +58,7 @@ export class CostCounter {
     const definition = isObjectType(type) || isInterfaceType(type) ? type.getFields()[field.name.value] : undefined;
     const ownCost = (definition?.extensions['cost'] as number | undefined) ?? 1;
     if (!field.selectionSet) return ownCost;
-    // A page of a plain list costs as much as the whole list.
+    // A list with the argument `skip` is loaded whole and cut afterwards, so `first` does not change its cost.
     const isPlainList = definition?.args.some(({ name }) => name === 'skip');
     const size = isPlainList ? 1 : this.pageSize(field, definition);
     const costOfEntry = this.costOfSelection(field.selectionSet, definition && getNamedType(definition.type));

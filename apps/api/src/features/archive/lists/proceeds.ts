@@ -1,4 +1,7 @@
-// Sellers are credited only once the buyer has paid. Until then, a book holds their money on the account of the sale.
+// Finds the money that members will still get from joint sales, for the opening lists in an association's archive. An
+// opening list has the balances with which the books can be continued elsewhere.
+//
+// Sellers are credited only once the buyer has paid. Until then, the books hold their money on an account of the sale.
 // An opening list has no such account, so it must credit the sellers. Otherwise their money would go to the reserve.
 import { mapAsync } from 'es-toolkit';
 import { bookOf, listAwaitedShares } from '@jointly/domain';

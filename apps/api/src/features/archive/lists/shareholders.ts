@@ -1,4 +1,5 @@
-// Writes who owns each consortium into an archive. The files have the same numbers as the consortia's opening lists.
+// Adds a table of each consortium's shareholders to an association's archive. The consortia are numbered as in the
+// archive's other files, so the first table is called "consortium-1-shareholders".
 import { requireExisting, sharePrice } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { instant, orThrow } from '@jointly/kernel';

@@ -1,4 +1,6 @@
-// Officers check the splits that nobody approved, before these count in the results.
+// A split is an expense that one member has paid and shares with others. It can take effect between them without an
+// officer's approval, but it counts in the association's results only after officers have checked it. This file lists
+// the splits that wait for such a check, and says how far the checks of one split have come.
 import { Type } from '@sinclair/typebox';
 import { countChecks, everMandated, listAgreedParts, personIdSchema } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -13,7 +15,10 @@ import { recordsShownTo } from '../record.fields';
 
 const mostListed = 50;
 
-/** A split is worth checking once another firm has confirmed it. */
+/**
+ * Lists the splits that another firm has confirmed, and that the viewer has not checked yet. Officers can't check the
+ * split of a firm for which they have ever acted.
+ */
 async function listToCheck(viewer: Viewer, models: ReadModels) {
   if (!viewer.hasOfficeAnywhere) return [];
   const confirmed = (await models.recordedActions.toCheck()).filter(
@@ -26,7 +31,7 @@ async function listToCheck(viewer: Viewer, models: ReadModels) {
   return checkable.slice(-mostListed);
 }
 
-/** Nothing waits for a check, so its task lapses. The split stays in `splitsToCheck`. */
+/** A missing check holds nobody up, so its task ends after a while. The split stays in `splitsToCheck`. */
 export const findSplitsToCheck: FindTasks = async ({ viewer, models }) =>
   (await listToCheck(viewer, models))
     .filter(({ enteredAt }) => isStillReminded(enteredAt, models))

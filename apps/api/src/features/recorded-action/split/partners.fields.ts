@@ -1,4 +1,5 @@
-// A member refuses another member's splits, or reminds it of a debt.
+// A split is an expense that one member has paid and shares with others. This file has two things that a member can do
+// towards another one: refuse to be named in its future splits, and remind it to repay its share.
 import { ID } from '@nestjs/graphql';
 import { partnersStream, RefuseSplits, RemindDebtor, type Partners } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -29,11 +30,12 @@ const listOpenClaims = async ({ enterpriseId, debtorId }: Pair, models: ReadMode
     (debt) => debt.debtorId === debtorId && debt.creditorId === enterpriseId && debt.open > 0,
   );
 
+/** Finds the record of the latest open debt, which the reminder is about. */
 const recordOfDebt = defineQuery({
   waitsFor: [recordedActions],
   latest: true,
   async answer(viewer, pair: Pair, models) {
-    // The command refuses anybody else, who must not learn whether there is a debt.
+    // Anybody else must not learn whether there is a debt. They get a placeholder, and the command then refuses them.
     if (!(await viewer.actsFor(pair.enterpriseId))) return 'recorded_none';
     const [debt] = await listOpenClaims(pair, models);
     if (!debt) throw unknownId('debt', 'debtorId');
