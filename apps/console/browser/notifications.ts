@@ -1,5 +1,9 @@
-// Shows the card for notifications and the home screen as it fits this browser, subscribes when the person asks, and
-// keeps the server's copy of the subscription up to date.
+// Runs in the browser, and turns push notifications on and off. The server sends a card with hidden advice for every
+// kind of browser (parts/notifications/offer.tsx). This script shows the parts that apply, subscribes when the person
+// asks for it, and keeps the server's copy of the subscription up to date.
+//
+// The card has `data-key` with the server's public key if the server sends notifications, and `data-subscribed` if it
+// has a subscription for this session.
 {
   const association = location.pathname.split('/')[1];
 
@@ -67,7 +71,7 @@
 
   /**
    * Hands the subscription to the server, unless the card says that it has this one.
-   * @param redirect `follow` loads the page after the form here, so that nobody sees its "Notifications are on"
+   * @param redirect `follow` uses up the one-time message "Notifications are on", so that a silent renewal shows none
    */
   const tellServer = async (card: HTMLElement, redirect: RequestRedirect): Promise<void> => {
     const { endpoint = '', keys = {} } = await subscribe(card.dataset['key'] ?? '');
@@ -147,7 +151,8 @@
     void renew().then(show, show);
     show();
   } else {
-    // A page without the manifest comes before a sign-in. The next session then takes the subscription over at once.
+    // Only pages before a sign-in lack the manifest. Forgetting the day of the last check makes the next session renew
+    // the subscription at once.
     for (const name of Object.keys(localStorage)) if (name.endsWith(' checked')) localStorage.removeItem(name);
   }
 }

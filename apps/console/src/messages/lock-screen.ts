@@ -1,4 +1,6 @@
-// Says what a notification shows of a paragraph, where that is not just its headline. Strangers may read it.
+// Decides what a push notification may say, since strangers can read a phone's lock screen. By default, it has only the
+// headline of the paragraph that a mail would have. The functions here replace a headline that is too private, or add
+// harmless details, such as a price or a place. They return undefined if the default is right.
 import type { News } from '@jointly/console-contract';
 import { dealInWords, describeUnpriced, findDeal } from '../parts/deals/deal';
 import { nameSubject } from '../parts/tasks/describe-task';
@@ -15,6 +17,7 @@ export function showBill({ t }: MemberVisit, actionTitle: string | undefined, is
   return { title, sentences: [day && withFullStop(t('message.task.due', { day }))] };
 }
 
+/** For a task that asks the member to answer or to order. If it offers goods at a price, that offer is shown. */
 export function showRequest(visit: MemberVisit, waitingTask: Waiting, text: string | undefined): Shown {
   const title = nameSubject(waitingTask) ?? '';
   // That a check found problems concerns nobody but the member.
@@ -48,6 +51,7 @@ export function showNews({ t }: MemberVisit, { became, title }: News, particular
   if (privateNews.includes(became)) return { title: title ? t('push.news', { title }) : t('push.checkAccount') };
   if (newsOfTimeOrPlace.includes(became)) return { sentences: particulars };
   if (became === 'SPLIT_CORRECTED') return { sentences: [t('message.news.SPLIT_ENTERED.subject', { title })] };
-  // After a message, silence makes an order by phone binding. After a notification, it does not.
+  // The usual headline asks to check an order by phone within a day, since it then becomes binding. That is true only
+  // after a mail or a text message, so a notification asks to confirm the order instead.
   return became === 'PHONE_ORDER' ? { title: t('message.news.PHONE_ANSWER.subject', { title }) } : undefined;
 }

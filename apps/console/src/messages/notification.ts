@@ -1,5 +1,6 @@
-// Writes notifications. Anybody near a phone can read its lock screen. So a notification has only the headlines of the
-// paragraphs, and what they offer as `onLockScreen`: deals and titles, but no debts.
+// Writes the title and the text of a push notification, from the same paragraphs as a mail. Anybody near a phone can
+// read its lock screen. So only each paragraph's headline is used, and the harmless details in its `onLockScreen`.
+// These may name offers and titles, but no debts. The most urgent item gives the title, and the others a line each.
 import { uniq } from 'es-toolkit';
 import type { Asker, Notification, NotificationInput } from '@jointly/console-contract';
 import { oneLine, orThrow } from '@jointly/kernel';
@@ -25,7 +26,7 @@ const document = graphql(
   [suggestionFields],
 );
 
-/** A letter takes four bytes at most, so these lengths keep a push below the 2,700 bytes that all services take. */
+/** A character takes four bytes at most, so these lengths stay below the 2,700 bytes that all push services accept. */
 const longestTitle = 100;
 const longestText = 350;
 const longestName = 40;
@@ -47,7 +48,7 @@ const listNotices = ({ t, linkTo }: MemberVisit, { notices }: NotificationInput)
     href: linkTo(...(findPathOfAction(actionId ?? '') ?? [])),
   }));
 
-/** What strangers have typed is left out. */
+/** Only the number of requests to join is told, since their names were typed by strangers. */
 function listJoinRequests({ t, linkTo }: MemberVisit, { joinRequestCount: count }: NotificationInput): Item[] {
   const href = linkTo('members', 'requests');
   return count > 0 ? [{ title: t('joinRequests.task', { count }), text: '', href, isApproval: true }] : [];
@@ -93,8 +94,8 @@ export async function notificationOf(server: Asker, input: NotificationInput): P
 
 /** The last line names the association, since a person may belong to several. */
 function writeBody(lines: readonly string[], association: string): string {
-  const letters = Array.from(lines.filter(Boolean).join('\n'));
-  const text = letters.length > longestText ? `${letters.slice(0, longestText).join('')}…` : letters.join('');
+  const characters = Array.from(lines.filter(Boolean).join('\n'));
+  const text = characters.length > longestText ? `${characters.slice(0, longestText).join('')}…` : characters.join('');
   return [text, shorten(association, longestName)].filter(Boolean).join('\n');
 }
 

@@ -1,5 +1,6 @@
-// `/actions` lists what runs now, and leads to the kinds that the group uses. Old links of the form
-// `/actions/<id>/<command>` are redirected to the page that has the command's form.
+// The page `/actions` lists the joint actions that are under way, and links to each kind that the association uses,
+// such as purchases. Old links of the form `/actions/<id>/<command>` are redirected to the page with that command's
+// form.
 import { graphql } from '../../api/graphql';
 import type { Page } from '../../page';
 import { folders } from '../../parts/joint-actions/folders';
@@ -26,7 +27,10 @@ const openingPages = { purchases: 'new', rounds: 'import', sales: 'new', campaig
 
 const isOpenedHere = (page: string): page is keyof typeof openingPages => Object.hasOwn(openingPages, page);
 
-/** While something runs, only the kinds in use are offered. The others begin under "More". */
+/**
+ * The links that start a new joint action. If nothing is under way (`isIdle`), all kinds are offered. Otherwise only
+ * those are that the association uses already, and the others are found under "More".
+ */
 function Starts({ isIdle }: { readonly isIdle: boolean }) {
   const visit = useMemberVisit();
   const { t, linkTo, sections = [] } = visit;

@@ -1,4 +1,5 @@
-// The part of the review that lists who joined by the association's link. These people signed no paper.
+// A table in the auditor's review. It lists the people who joined through the association's invitation link, with the
+// two officers who let each of them in. These people act for a member without having signed any document.
 import type { VariablesOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Table } from '../../components';

@@ -1,4 +1,5 @@
-// Lists a member's commitments with what each adds to the two sums of its reliability.
+// Shows an auditor how a member's reliability comes about. Each commitment, such as a bill to pay, adds a weight to the
+// sum of what was kept (r) or of what was broken (s). The reliability, `expected`, is (r + 1.7) / (r + s + 2).
 import { Decimal } from 'decimal.js';
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
@@ -83,7 +84,7 @@ function listColumns(visit: MemberVisit, trust: Trust): TableColumns<Commitment>
   };
 }
 
-/** The API gives no explanation under a permit that hides earlier times. */
+/** `trust` is missing if the auditor may not see the earlier times from which the reliability follows. */
 export function TrustCommitments({ of: trust }: { readonly of: Trust | null | undefined }) {
   const visit = useMemberVisit();
   const { t } = visit;

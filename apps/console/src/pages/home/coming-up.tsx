@@ -1,5 +1,6 @@
-// What lies ahead for a member: bookings, goods to collect or to deliver, fairs and meetings. Below them stands what
-// became of the suggestions that it answered.
+// The card "Coming up" on the home page. It lists a member's next bookings, goods to collect or to deliver, fairs and
+// meetings. After these come the joint actions that were opened from suggestions which the member had answered
+// (`opened`).
 import { graphql, type ResultField } from '../../api/graphql';
 import { Row, Task, TaskCard } from '../../components';
 import { findPathOfAction } from '../../parts/joint-actions/folders';
@@ -50,6 +51,7 @@ function describeDay({ t, format }: MemberVisit, appointment: Appointment): stri
   if (kind === 'BOOKING') return format.inZone(findAsset(appointment)?.timeZone ?? format.timeZone).shortDayAndTime(at);
   if (kind === 'MEETING') return format.shortDayAndTime(at);
   if (kind === 'DELIVERY') return t('comingUp.by', { day: format.lastDay(at) });
+  // Only goods that have arrived have a `dismissalId`, with which the member can say that it has collected them.
   return dismissalId ? t('comingUp.since', { day: format.shortDay(at) }) : format.weekday(at);
 }
 

@@ -1,4 +1,5 @@
-// What a member and its group have saved, and the member's record of kept commitments.
+// The part of the home page that shows what a member and its group have saved, and how well it has kept its
+// commitments.
 import { graphql } from '../../api/graphql';
 import { FinishedStage } from '../../components';
 import { RecordCard, loadRecord } from '../../parts/members/record';
@@ -18,7 +19,7 @@ const document = graphql(
   [worthFields],
 );
 
-/** When it is folded, one line names the member's saving. */
+/** @param isFolded whether the cards are folded into one line, which names the member's saving */
 export async function loadOwnResults(visit: MemberVisit, firm: Firm, isFolded: boolean) {
   const { t, format, linkAs, linkTo, address } = visit;
   const { enterprise } = await visit.query(document, { firm: firm.id });

@@ -1,4 +1,5 @@
-// The forms with which a creditor states what has arrived of one debt, or gives up the rest.
+// When one member has paid for others, they owe it their shares. These are the forms with which that creditor records
+// how much of one debt it was repaid, or gives up the remainder. Such a statement is called a mark.
 import { flattenObject } from 'es-toolkit';
 import { Hidden, Input, MenuForm } from '../../components';
 import type { Debt } from '../../parts/member-debts/debt';
@@ -7,13 +8,14 @@ import { add, isAboveZero } from '../../parts/money/amounts';
 import { isCoordinator, useMemberVisit } from '../../visit';
 
 /**
- * Adds the unconfirmed part to what can be marked: 30 open and 10 unconfirmed give 40. An offset debt stays as it is,
- * since a mark would settle the offset part first, and so reopen the payer's own debt.
+ * Lets a mark also cover the share that the debtor has not confirmed yet: 30 open and 10 unconfirmed give 40. This does
+ * not apply if a part of the debt is offset against what the creditor owes the debtor. A mark would settle that part
+ * first, and so reopen the creditor's own debt.
  */
 export const withUnconfirmed = (debt: Debt): Debt =>
   isAboveZero(debt.offset) ? debt : { ...debt, open: add(debt.open, debt.unconfirmed) };
 
-/** Marks a part payment, or undoes a mark. A coordinator needs the creditor's signed paper. */
+/** The menu entries of one debt. A coordinator can use them for the creditor, with a document that it has signed. */
 export function MarkForms({ debt, marksUnconfirmed }: { readonly debt: Debt; readonly marksUnconfirmed: boolean }) {
   const visit = useMemberVisit();
   const { t } = visit;
@@ -24,14 +26,14 @@ export function MarkForms({ debt, marksUnconfirmed }: { readonly debt: Debt; rea
   const mayMark = isOwn || (isCoordinator(visit) && debtor?.id !== visit.firm?.id);
   if (!mayMark || !isAboveZero(wholeDebt)) return null;
   const values = { recordId: recordedAction?.id, enterpriseId: creditor?.id, 'repayments.0.debtorId': debtor?.id };
-  const paper = !isOwn && <Input name="evidence" label={t('memberDebts.paper')} required />;
+  const evidenceInput = !isOwn && <Input name="evidence" label={t('memberDebts.paper')} required />;
   const undoing = { total: { currency: repaid.currency }, earlierTotal: typeMoney(visit, repaid) };
   const keepingRepaid = { total: typeMoney(visit, repaid), earlierTotal: typeMoney(visit, repaid) };
   const givingUp = typeMoney(visit, add(givenUp, open));
-  const keeping = (
+  const unchangedRepaidFields = (
     <Hidden values={flattenObject({ repayments: [{ ...keepingRepaid, givenUp: { currency: open.currency } }] })} />
   );
-  const words = { name: visit.format.name(debtor), amount: visit.format.money(open) };
+  const helpValues = { name: visit.format.name(debtor), amount: visit.format.money(open) };
   return (
     <>
       <MenuForm title={t('memberDebts.enterAmount')} mutation="markRepaid" values={values}>
@@ -43,7 +45,7 @@ export function MarkForms({ debt, marksUnconfirmed }: { readonly debt: Debt; rea
           expected={null}
           required
         />
-        {paper}
+        {evidenceInput}
       </MenuForm>
       {isAboveZero(repaid) && (
         <MenuForm
@@ -52,19 +54,19 @@ export function MarkForms({ debt, marksUnconfirmed }: { readonly debt: Debt; rea
           values={{ ...values, 'repayments.0.total.amount': '0' }}
         >
           <Hidden values={flattenObject({ repayments: [undoing] })} />
-          {paper}
+          {evidenceInput}
         </MenuForm>
       )}
       {isAboveZero(open) && (
         <MenuForm
           title={t('memberDebts.giveUp')}
-          note={t('memberDebts.giveUpHelp', words)}
+          note={t('memberDebts.giveUpHelp', helpValues)}
           mutation="markRepaid"
           values={{ ...values, 'repayments.0.givenUp.amount': givingUp.amount }}
           isDangerous
         >
-          {keeping}
-          {paper}
+          {unchangedRepaidFields}
+          {evidenceInput}
         </MenuForm>
       )}
       {isAboveZero(givenUp) && (
@@ -74,8 +76,8 @@ export function MarkForms({ debt, marksUnconfirmed }: { readonly debt: Debt; rea
           mutation="markRepaid"
           values={{ ...values, 'repayments.0.givenUp.amount': '0' }}
         >
-          {keeping}
-          {paper}
+          {unchangedRepaidFields}
+          {evidenceInput}
         </MenuForm>
       )}
     </>

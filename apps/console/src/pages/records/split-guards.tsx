@@ -1,4 +1,6 @@
-// What guards a split that nobody approved: officers check it before it counts, and a member can refuse further ones.
+// A split is an expense that one member has paid and shares with others, and it may need no officer's approval. Its
+// page has two safeguards against misuse. Officers check the split before it counts in the association's results, and a
+// member can refuse to be named in further splits of the same payer.
 import { graphql } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
 import { Card, Form, MenuForm, Row } from '../../components';
@@ -13,6 +15,8 @@ export function SplitCheck({ record }: RecordProps) {
   const hasChecked = checkers.some((checker) => isViewer(who, checker));
   const missingCount = (checksNeeded ?? 1) - checkers.length;
   const values = (mayCount: boolean) => ({ recordId: id, version: String(version), mayCount: String(mayCount) });
+  const mayLetCount = !hasChecked && missingCount > 0;
+  const mayLeaveOut = hasChecked || (!isLeftOut && missingCount > 0);
   const names = format.list(checkers.map((checker) => format.name(checker)));
   return (
     <Card title={t('split.check.title')}>
@@ -23,7 +27,7 @@ export function SplitCheck({ record }: RecordProps) {
       </p>
       {maySend(record, 'checkSplit') && (
         <Row>
-          {!hasChecked && missingCount > 0 && (
+          {mayLetCount && (
             <Form
               mutation="checkSplit"
               values={values(true)}
@@ -31,7 +35,7 @@ export function SplitCheck({ record }: RecordProps) {
               done={t('split.check.done')}
             />
           )}
-          {(hasChecked || (!isLeftOut && missingCount > 0)) && (
+          {mayLeaveOut && (
             <Form
               mutation="checkSplit"
               values={values(false)}
@@ -59,11 +63,14 @@ export async function loadRefusal(visit: MemberVisit, { splitBy, payingMembers }
   if (!firm || !splitBy || splitBy === firm.id) return null;
   const { enterprise } = await visit.query(document, { firm: firm.id });
   const isRefused = enterprise?.refusedPayerIds.includes(splitBy) ?? false;
-  const words = { name: format.name(payingMembers?.find(({ id }) => id === splitBy)), isRefused: String(isRefused) };
+  const textValues = {
+    name: format.name(payingMembers?.find(({ id }) => id === splitBy)),
+    isRefused: String(isRefused),
+  };
   return (
     <MenuForm
-      title={t('split.refuse.title', words)}
-      note={t('split.refuse.help', words)}
+      title={t('split.refuse.title', textValues)}
+      note={t('split.refuse.help', textValues)}
       mutation="refuseSplits"
       values={{ enterpriseId: firm.id, payerId: splitBy, isRefused: String(!isRefused) }}
     />

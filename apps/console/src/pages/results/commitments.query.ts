@@ -1,4 +1,5 @@
-// Loads the first commitments behind a figure such as "15 of 16 kept". The figure is `k` out of `n`.
+// The queries for the pages that list the commitments behind a figure such as "15 of 16 kept": one for a period, and
+// one for a member. In that example, `kept.k` is 15 and `kept.n` is 16.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 

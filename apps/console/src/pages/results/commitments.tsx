@@ -1,4 +1,5 @@
-// Lists exactly the commitments behind a figure such as "15 of 16 kept", and says which bills don't count.
+// The pages that list the commitments behind a figure such as "15 of 16 kept", in which `kept.n` is 16. A commitment is
+// something that a member had to do by a deadline, such as to pay a bill. A card below says which bills don't count.
 import { readChoice, readParameter, readWholeNumber } from '../../address/parameters';
 import { isAnyUnknown } from '../../address/unknown-ids';
 import { Card, Table } from '../../components';

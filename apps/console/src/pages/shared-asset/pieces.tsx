@@ -1,4 +1,5 @@
-// An asset can have several equal pieces, such as 20 tables. A single machine shows none of these fields.
+// Shared equipment can consist of several equal pieces, such as 20 tables, of which a member books some. These are the
+// fields and texts for that number. None of them is shown for a single machine.
 import { Input, MenuForm, SignedPaperInput } from '../../components';
 import { readText } from '../../forms/form-text';
 import type { Visit } from '../../visit';
@@ -23,7 +24,7 @@ const mostPieces = 10_000;
 
 interface PiecesProps extends AssetProps {
   readonly value?: number | null | undefined;
-  /** Set for a use that is over. Its number tells other members nothing. */
+  /** Set for a use that is over. The hint that other members see the number is then left out. */
   readonly isPast?: boolean;
 }
 
@@ -36,7 +37,11 @@ export function PiecesInput({ asset, value, isPast }: PiecesProps) {
   );
 }
 
-/** The form that changes the number of a booking that has not begun. `change` tells it from a move or a shortening. */
+/**
+ * The form that changes the number of pieces of a booking that has not begun. Moving and shortening a booking use the
+ * same mutation, so the hidden field `change` says which form was sent.
+ * @param isOnPaper set if an officer enters the change from a document that the member has signed
+ */
 export function ChangePieces({
   asset,
   booking,

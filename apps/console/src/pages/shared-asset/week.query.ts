@@ -1,5 +1,10 @@
 import { graphql } from '../../api/graphql';
 
+/**
+ * One week in the calendar of shared equipment. Each day has its start and end (`span`), its opening hours (`open`),
+ * the times that can still be booked (`free`, and `freePieces` with the number of pieces), and what takes up the others
+ * (`entries`).
+ */
 export const weekFields = graphql(`
   fragment WeekFields on CalendarWeek {
     days {

@@ -1,4 +1,6 @@
-// What people see behind the link to join: the form, their number, and what became of their request.
+// The pages behind an association's invitation link. A visitor first gets a form for their name and firm. They then
+// wait on a page with four digits, which they tell an officer, who needs them to approve. The last page says how it
+// ended.
 import type { ComponentChildren } from 'preact';
 import type { JoinState } from '@jointly/console-contract';
 import { Button, Card, Facts, Field, Figure, LinkButton, Row } from '../../components';
@@ -80,7 +82,9 @@ const PostButton = ({ name, look, values = {}, children }: PostButtonProps) => (
   </form>
 );
 
-/** Leads somebody who is in already to the association, and everybody else to the page for codes. */
+/**
+ * Links to the association for somebody who is signed in, and otherwise to the page on which a sign-in code is typed.
+ */
 function WayIn({ home, signedIn, isSecondary }: Browser & { readonly isSecondary?: boolean }) {
   const { t } = useVisit();
   if (!signedIn) return <p>{t.rich('join.haveCode', { a: (text) => <a href="/enter">{text}</a> })}</p>;

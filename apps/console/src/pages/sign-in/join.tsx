@@ -1,4 +1,6 @@
-// Answers the link by which people ask to join. A cookie has the secret by which the server recognises the browser.
+// Handles visits to an association's invitation link, and the forms on its pages. The visitor is not signed in, so
+// their browser gets a cookie with a random secret, by which the server finds their request to join. Once officers have
+// approved the request, the next visit signs the browser in.
 import { randomUUID } from 'node:crypto';
 import { joinPath, type JoinDetails, type JoinState, type Server } from '@jointly/console-contract';
 import { readCookie, withCookie } from '../../cookies/cookies';
@@ -55,9 +57,11 @@ export async function joinPage(visit: Visit, server: Server, { path, headers, fo
   const state = await (form?.has('ask')
     ? server.joining.ask(visitor, readDetails(form), signedIn?.id)
     : server.joining.stateOf(visitor));
-  // A browser keeps one session for an association. So another person's session is replaced only by a button.
+  // A browser has only one session for an association. If somebody is signed in, it is replaced only by the button
+  // "switch".
   if (state.is === 'APPROVED' && state.code && (!signedIn || form?.has('switch'))) {
-    // The answer replaces the secret. A browser that still has it never got that answer, and may repeat the sign-in.
+    // The response gives the cookie a new secret. A browser that still has the old one never got that response, and so
+    // may repeat the sign-in.
     const answer = await server.enter(state.code, visitor.secret);
     if ('association' in answer)
       return withCookie(redirectTo(`/${association}`), writeCookie(visit, association, randomUUID()));
@@ -74,7 +78,7 @@ interface Shown {
   readonly form: FormData | undefined;
 }
 
-/** A form that was carried out leads back to the link, since the page then reloads by itself. */
+/** After a successful form, this redirects to the link. The waiting page reloads itself, and must not send it again. */
 function respondWith(visit: Visit, state: JoinState, { association, signedIn, form }: Shown): Response {
   const reasons = state.is === 'OPEN' ? state.refused : undefined;
   // After a withdrawal, the form is shown at once, with what the person had typed.

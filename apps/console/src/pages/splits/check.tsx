@@ -1,5 +1,6 @@
-// `/splits/check`: an officer checks many splits at once. They are between the members already, and count in the results
-// only after this check.
+// On the page `/splits/check`, an officer checks many splits at once. A split is an expense that one member has paid
+// and shares with others. It binds these members already, but counts in the association's results only after this
+// check.
 import { graphql } from '../../api/graphql';
 import { Card, Checkbox, EmptyState, Form, Notice } from '../../components';
 import type { Check } from '../../forms/define-form';

@@ -1,4 +1,5 @@
-// The second officer approves requests to join by typing each person's number beside their name.
+// Somebody who asks to join is shown four digits. An officer approves such requests in one form, by typing each
+// person's digits beside their name. This file prepares that form for the mutation `decide`, and words its refusals.
 import type { Check, FormDeclaration } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { refuse } from '../../forms/refuse';
@@ -15,6 +16,7 @@ export const keepRowsWithNumber: Check = (form) => {
   return toForm([...form].filter(([name]) => !emptyRows.has(findRowPrefix(name))));
 };
 
+/** Replaces the API's general refusal of a number with a text that says what is wrong, and how many tries are left. */
 export const rewordWrongNumber: NonNullable<FormDeclaration['reword']> = (refusal) => {
   if (refusal.code !== 'INVALID_INPUT' || !refusal.path?.endsWith('.number')) return refusal;
   const triesLeft = refusal.values?.find(({ name }) => name === 'triesLeft')?.text;

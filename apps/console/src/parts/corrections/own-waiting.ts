@@ -1,5 +1,6 @@
-// An entry that waits for approval may be sent again with another amount. Unless the new one replaces it, both would
-// count. So the person is told what waits before the new one is saved.
+// People sometimes send a form again to correct an entry that still waits for approval, such as a cost with a wrong
+// amount. If the new entry does not replace the first, both could be approved and would count. So before it is saved,
+// the person is shown their waiting entry and asked to confirm.
 import { graphql, type ResultRow } from '../../api/graphql';
 import type { Ask } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
@@ -40,6 +41,7 @@ export async function loadOwnWaiting(form: FormData, visit: MemberVisit, idField
   const about = readText(form, idField);
   if (!about || isCorrection(form)) return [];
   const { proposals } = await visit.query(document, { about });
+  // The form's field `do` has the name of its mutation.
   return proposals?.filter(({ mutation }) => mutation === readText(form, 'do')) ?? [];
 }
 

@@ -3,7 +3,10 @@ import type { Firm, MemberVisit } from '../../visit';
 import { loadDismissButton } from '../tasks/dismissal';
 import type { Funded } from './query';
 
-/** "Not this time", for a member that is asked to pledge and has not answered. */
+/**
+ * Returns the button "Not this time", with which a member dismisses the invitation to pledge money for a joint action.
+ * It is null if the member can't pledge, or has answered already.
+ */
 export async function offerToDecline(visit: MemberVisit, firm: Firm | undefined, action: Funded) {
   const funding = action.fundings.at(-1);
   if (!firm || !funding || !maySend(action, 'pledge')) return null;

@@ -1,5 +1,8 @@
-// A constant is a value that the person types once for all rows, such as a tax rate. If a column has the same meaning,
-// the constant fills only its empty cells. The constant for "tax" is the setting `answer.ALL:tax`.
+// When a spreadsheet is imported, the person can type a value once for all rows, such as a tax rate. This file has the
+// fields for these "constants". A "meaning" is the field that a column fills, such as "tax". If a column has the same
+// meaning as a constant, the constant fills only its empty cells.
+//
+// `list.said` has the settings that the person has made so far. The constant for "tax" is its setting `answer.ALL:tax`.
 import { columnIndex, textIn } from '@jointly/tables';
 import { useVisit } from '../../visit';
 import { ListField, useFieldName } from './fields';
@@ -15,7 +18,10 @@ function hasEmptyCells(list: List, meaning: string): boolean {
   return !column || entries.some(({ cells }) => textIn(cells[columnIndex(column)]) === '');
 }
 
-/** Lists the meanings whose constant has a use in this list. One that the list asks for is among the questions. */
+/**
+ * Lists the meanings for which a constant is offered. Those that the import asks for are shown among its questions
+ * instead.
+ */
 export function listConstants(list: List): string[] {
   const isAsked = (meaning: string) => list.questions.some(({ code }) => code === `ALL:${meaning}`);
   const isOfUse = (meaning: string) => list.said[`answer.ALL:${meaning}`] || hasEmptyCells(list, meaning);

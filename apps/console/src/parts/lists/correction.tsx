@@ -18,12 +18,13 @@ interface Props {
   readonly row: ListRow<unknown>;
 }
 
+/** The value that the person typed for a field such as "tax": for this row alone, or else for all rows. */
 const findTypedValue = (said: Said, meaning: string, place: string) =>
   said[`answer.ROW:${meaning}:${place}`] || findValueOfAllRows(said, meaning);
 
 /**
- * A remark usually names the column of the text that it quotes. A value that was typed for all rows has no column, so
- * the name of its field is put there.
+ * A remark on a row, such as that "abc" is no number, usually names the column of the text that it quotes. A value that
+ * was typed for all rows has no column, so the name of its field is put there.
  */
 function nameTypedFields({ row, of: { said } }: Props, constants: Said): Remark[] {
   return row.remarks.map(({ code, values }) => {

@@ -21,12 +21,12 @@ const longestRowText = 300;
 const mostColumnsInOrder = 12;
 /** So many columns fit on a laptop's screen. */
 const mostColumnsInView = 5;
-/** The parts of a longer result get their labels. */
+/** If what a row becomes has more values than this, they are shown with their labels. */
 const mostUnlabelledParts = 3;
 
 const isUsed = ({ meaning }: ListColumn): boolean => meaning !== 'none';
 
-/** Whether a row stands below the grid's headings. A row of another table does not. */
+/** Whether a row has the same headings as the grid. A file can hold several tables, whose rows have other headings. */
 export const fitsColumns = ({ headings }: ListRow<unknown>, columns: readonly ListColumn[]): boolean =>
   headings !== undefined &&
   columns.every(({ column, heading }) => textIn(headings[columnIndex(column)]).slice(0, 60) === heading);
@@ -149,7 +149,8 @@ function Result<Value>({ row, columns }: { row: ListRow<Value>; columns: Props<V
 
 function Parts<Value>({ row, columns }: { row: TakenRow<Value>; columns: Props<Value>['resultColumns'] }) {
   const { format } = useVisit();
-  // A column without a value has a row's inputs. The table of all rows has them too, and a form needs them once.
+  // Columns without a `value` hold inputs. They are left out, since the table of all rows has the same inputs in this
+  // form.
   const columnsWithValues = compact(Object.values(columns)).filter(({ value }) => value);
   const hasLabels = columnsWithValues.length > mostUnlabelledParts;
   return columnsWithValues.map((column, index) => {

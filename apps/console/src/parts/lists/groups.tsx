@@ -1,6 +1,8 @@
-// The groups of rows in the preview of an imported list, each with the choice of how it is read, such as "36 rows such
-// as Carrots: one kilogram". A group is the rows that one question is about. The person can also form groups by any
-// column that has few texts (the question `GROUP_BY`).
+// In the preview of an imported spreadsheet, one answer can settle how many similar rows are read, as in "36 rows such
+// as Carrots: one kilogram". The rows that one question is about are a group, and this file has the field for each
+// group. The person can also form groups by any column that has few different texts, which is the question `GROUP_BY`.
+//
+// `list.said` has the person's settings so far. The answer to a question is its setting `answer.<code>`.
 import { sortBy } from 'es-toolkit';
 import type { Question } from '@jointly/tables';
 import { useVisit } from '../../visit';

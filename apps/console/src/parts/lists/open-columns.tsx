@@ -1,4 +1,6 @@
-// The open questions about the columns of an imported list: a field that no column has, or that several have.
+// When a spreadsheet is imported, each column gets a "meaning": the field that it fills, such as "price". If no column
+// seems to have a needed meaning, or several do, the person has to choose one. This file has the fields for that
+// choice.
 import { intersection, uniq } from 'es-toolkit';
 import { useVisit } from '../../visit';
 import { ConstantField, listConstants } from './constants';
@@ -15,7 +17,10 @@ export function listOpenMeanings({ faults, questions }: List): string[] {
   return uniq(aboutColumns.map(({ values }) => `${values['meaning']}`));
 }
 
-/** Lists the values for all rows that can stand in for a missing column, as a payer can for the members. */
+/**
+ * Lists the fields for which one value, typed for all rows, can replace the missing column. For example, a list needs
+ * no column of members if one payer is typed for all of it.
+ */
 export function listStandIns(list: List, meaning: string): string[] {
   const alternatives = list.kind.needs.find((group) => group.includes(meaning)) ?? [meaning];
   const isMissing = list.faults.some(({ values }) => values['meaning'] === meaning);

@@ -58,8 +58,8 @@ export function Reading<Value>({ of: list, resultColumns, isFolded }: Props<Valu
 }
 
 /**
- * Whether the folded card opens by itself: for a proposal that the last step brought up, or a value that may be
- * mistyped.
+ * Whether the folded card opens by itself. It does if a row is wrong and a value that was typed for all rows may be the
+ * cause, if the import has just proposed an answer to a new question, or if the person is paging through the grid.
  */
 function useNeedsLook(list: List): boolean {
   const { form = new FormData() } = useVisit();

@@ -1,5 +1,6 @@
-// Chooses the rows that the grid of a preview shows. Rows are "alike" if they are written and read in the same way, so
-// a person who has checked one of them has checked them all.
+// The preview of an imported spreadsheet does not show every row of a long file. This file chooses the rows that it
+// shows. Rows are "alike", or of one kind, if they are written and read in the same way. A person who has checked one
+// of them has checked them all, so 500 rows of three kinds need only a few samples.
 import { chunk, groupBy, orderBy, partition, sortBy, union } from 'es-toolkit';
 import type { ListRow } from '@jointly/tables';
 
@@ -15,6 +16,7 @@ export interface Sample<Row> {
   readonly likeCount: number;
 }
 
+/** A key that is equal for alike rows. `shape` says how a row is written, and `asked` which questions it depends on. */
 const describeKind = ({ status, shape, asked = [], remarks }: ListRow<unknown>): string =>
   JSON.stringify([status, shape, asked, remarks.map(({ code }) => code)]);
 

@@ -7,8 +7,10 @@ import { moneyFields } from '../joint-actions/summary';
 import { Send } from '../members/send';
 import { TextToCopy } from '../members/text-to-copy';
 import { withoutSign } from '../money/amounts';
-import { AmountToPay, Detail, QrCode } from '../money/payment-details';
+import { AmountToPay, Detail, PaymentQrCode } from '../money/payment-details';
 
+// `payTo` is the creditor's account. `earlierPayTo` is the one before a correction that is not confirmed yet. `epcCode`
+// is the text of a QR code from which a banking app fills in the transfer.
 export const balanceFields = graphql(
   `
     fragment MemberBalanceFields on MemberBalance {
@@ -47,7 +49,7 @@ export function RepayCard({
         {earlierPayTo && <Notice tone="bad">{t('memberDebts.accountChanged', { name, earlierPayTo })}</Notice>}
         {payTo && <Detail label={t('memberDebts.account')} text={payTo.replace(/[\s()/-]/g, '')} shown={payTo} />}
         <small>{t('memberDebts.repayHelp', { name, hasAccount: String(Boolean(payTo)) })}</small>
-        {epcCode && <QrCode text={epcCode} />}
+        {epcCode && <PaymentQrCode text={epcCode} />}
       </div>
     </Card>
   );

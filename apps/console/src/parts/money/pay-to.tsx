@@ -8,7 +8,7 @@ import { Due } from '../tasks/rows';
 import { isAboveZero } from './amounts';
 import { OwedParts } from './owed';
 import type { ToPay } from './to-pay.query';
-import { AmountToPay, Detail, QrCode } from './payment-details';
+import { AmountToPay, Detail, PaymentQrCode } from './payment-details';
 import { joinWithDots } from '../../texts/join';
 
 /** Members are told for 60 days that the account was changed. */
@@ -52,7 +52,7 @@ export function PayTo({ of: payment, isFolded, children }: Props) {
       {isPayable && <Detail label={t('money.reference')} text={payment.reference} />}
       {isPayable && <small>{t('money.referenceHint')}</small>}
       {isClosed(visit) && <p>{t('money.pay.closed')}</p>}
-      {!isClosed(visit) && epcCode && <QrCode text={epcCode} />}
+      {!isClosed(visit) && epcCode && <PaymentQrCode text={epcCode} />}
     </div>
   );
   if (!isFolded)

@@ -21,7 +21,8 @@ export function AmountToPay({ amount, mayCopy }: Pick<ToPay, 'amount'> & { reado
   );
 }
 
-export const QrCode = ({ text }: { readonly text: string }) => (
+/** A folded QR code, from which a banking app fills in the transfer. */
+export const PaymentQrCode = ({ text }: { readonly text: string }) => (
   <details>
     <summary>{useVisit().t('money.pay.scan')}</summary>
     <div dangerouslySetInnerHTML={{ __html: renderSVG(text, { ecc: 'M', border: 4, pixelSize: 1 }) }} />
@@ -41,16 +42,16 @@ export const Detail = ({ label, text, shown = text }: CopyProps & { readonly sho
 
 function Copy({ label, text }: CopyProps) {
   const { t } = useVisit();
-  const word = t('money.pay.copy');
+  const copyLabel = t('money.pay.copy');
   return (
     <button
       type="button"
       class="quiet"
       data-copy={text}
       data-copied={t('money.pay.copied')}
-      aria-label={`${word} ${label}`}
+      aria-label={`${copyLabel} ${label}`}
     >
-      {word}
+      {copyLabel}
     </button>
   );
 }

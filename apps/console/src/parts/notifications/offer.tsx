@@ -1,5 +1,6 @@
-// Offers notifications and the home screen. Only the browser knows what it can do, so everything here is hidden until
-// the script `notifications` shows the parts whose `data-when` applies.
+// The cards that offer to turn on push notifications, and to put Jointly on a phone's home screen. Only the browser
+// knows what it can do. So the cards have advice for every case, all hidden, and the script browser/notifications.ts
+// shows the parts whose `data-when` applies.
 import type { ComponentChildren } from 'preact';
 import { graphql, type ResultField } from '../../api/graphql';
 import { Button, Card, Hidden, MutationForm, Notice, Row, Stack, type WithChildren } from '../../components';
@@ -19,7 +20,12 @@ type Offer = ResultField<typeof document, 'pushOffer'> | null;
 
 export const loadPushOffer = async ({ query }: MemberVisit): Promise<Offer> => (await query(document)).pushOffer;
 
-/** The states that the script tells apart. The last three can apply beside any of the others. */
+/**
+ * The cases that the script tells apart. One of the first six always applies, and the last three can apply beside it.
+ * - `blocked`: the person has denied the permission. `unable`: the browser or the server has no notifications.
+ * - `iphone`: they work only from the home screen. `web-view`: the page is open inside a chat app.
+ * - `installable`: the browser offers the home screen. `only-installable`: and there is no other advice to give.
+ */
 type Situation =
   | 'off'
   | 'on'

@@ -1,4 +1,5 @@
-// Lets an officer pass something on in the members' chat, for those whom no notification or message reaches.
+// Offers an officer a ready text with a link, such as an invitation to order, to post in the members' chat. Above the
+// text, it names the members that no notification, mail or text message reaches.
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import { isIdOf } from '@jointly/kernel';
@@ -31,7 +32,10 @@ const meetingDocument = graphql(`
   }
 `);
 
-/** A split asks only those who share in it, and a meeting only its consortium. Null stands for all members. */
+/**
+ * Returns the id of the joint action whose members are addressed, or null for all members. A shared expense concerns
+ * only those who share in it, and a meeting only its consortium.
+ */
 async function findAudience({ query }: MemberVisit, id = ''): Promise<string | null> {
   if (!id.startsWith('meeting_')) return isIdOf(id, 'recordedAction') ? id : null;
   const { node } = await query(meetingDocument, { id });

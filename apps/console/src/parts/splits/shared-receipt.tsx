@@ -18,7 +18,10 @@ export const sharedReceiptFields = graphql(
   [moneyFields],
 );
 
-/** What a member can check its share against. The API has the total only for equal shares, and the receipt if it is shown. */
+/**
+ * Shows the total and the receipt of an expense that another member has paid and shared, so that a member can check its
+ * own share. The API gives the total only if all shares are equal, and the receipt only if the viewer may see it.
+ */
 export function SharedReceipt({ of: { total, evidence } }: { readonly of: ResultOf<typeof sharedReceiptFields> }) {
   const { t, format } = useVisit();
   if (!total && !evidence?.path) return null;

@@ -1,4 +1,5 @@
-// Tells people of devices that were added for them, and officers of those of the other officers.
+// Anybody who borrows a phone could use it to sign in a device of their own. So people get a notice about each device
+// that was lately added in their name, and officers also about those of the other officers.
 import type { ResultOf } from 'gql.tada';
 import { uniqBy } from 'es-toolkit';
 import { graphql } from '../../api/graphql';

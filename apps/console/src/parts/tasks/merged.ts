@@ -1,5 +1,7 @@
-// The API has one task for the members' payments in each joint action, for each supplier's bill, and for each split to
-// check. Pages show a book's tasks of each sort as one entry.
+// Shortens a treasurer's list of tasks. The API has one task for the members' payments in each joint action, one for
+// each supplier's bill, and one for each shared expense (split) to check. Pages show all tasks of one sort as a single
+// entry, such as "3 members owe 565.28 EUR". Payments and bills are merged separately for the association and each
+// consortium.
 import { difference, mapAsync } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import type { MemberVisit } from '../../visit';
@@ -17,7 +19,7 @@ interface Merged {
 const isIncoming = ({ command, subject, isPayout }: Waiting): boolean =>
   command === 'enterPayments' && subject?.__typename !== 'AccountItem' && !isPayout;
 
-/** "3 members owe 565.28 EUR. Damson is 20 days late." */
+/** Merges the members' payments in one book, as in "3 members owe 565.28 EUR. Damson is 20 days late." */
 async function mergeIncoming(visit: MemberVisit, book: string, incoming: readonly Waiting[]): Promise<Merged[]> {
   const debtors = await loadDebtors(visit, book || undefined);
   const subjectIds = new Set(debtors.flatMap(({ taskKeys }) => taskKeys));

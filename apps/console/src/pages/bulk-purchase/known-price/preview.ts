@@ -1,4 +1,5 @@
-// The last line of the form says what members will read, while the coordinator types.
+// While a coordinator fills in the form for a purchase at a known price, its last lines show a preview. `deal` says
+// which price and saving members will see. `defaults` says what saving the form will add, such as a new supplier.
 import { range } from 'es-toolkit';
 import { graphql } from '../../../api/graphql';
 import { present } from '../../../components';
@@ -52,10 +53,10 @@ function readFigures(visit: MemberVisit, form: FormData) {
   return unit && minimum && tiers.length > 0 && read.doubts.length === 0 ? figures : undefined;
 }
 
-/** "Members will see: 1.12 EUR per kg with tax. They save 19%." */
+/** Returns a text such as "Members will see: 1.12 EUR per kg with tax. They save 19%." */
 async function describeDeal(visit: MemberVisit, form: FormData): Promise<string | undefined> {
   const { t, format } = visit;
-  // A consortium has a rate of tax and a fee of its own.
+  // The preview uses the association's rate of tax and fee. A consortium (`visit.book`) has its own, so it gets none.
   const figures = visit.book ? undefined : readFigures(visit, form);
   const deal = figures && (await visit.query(document, { figures }).catch(ignoreRefusedQuery))?.knownPriceDeal;
   if (!deal) return undefined;
@@ -73,10 +74,10 @@ async function describeDefaults(visit: MemberVisit, form: FormData): Promise<str
   const { t, format } = visit;
   const name = readSupplierName(form);
   const unit = readText(form, 'item.unit').trim();
-  const value = unit && !readText(form, 'maximumQuantity.value') && (await findUsualMaximum(form, visit));
+  const usualMaximum = unit && !readText(form, 'maximumQuantity.value') && (await findUsualMaximum(form, visit));
   return present([
     name && !findByName(await loadSuppliers(visit), name) && t('supplier.isNew', { name }),
-    value && t('purchase.known.preview.most', { quantity: format.quantity({ value, unit }) }),
+    usualMaximum && t('purchase.known.preview.most', { quantity: format.quantity({ value: usualMaximum, unit }) }),
   ]).join(' ');
 }
 

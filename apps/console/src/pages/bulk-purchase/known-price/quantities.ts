@@ -27,7 +27,7 @@ const document = graphql(`
   }
 `);
 
-/** Without a limit for awards, a purchase may cost this many times what one officer may spend alone. */
+/** Unless the rules set a lower limit, a purchase may cost this many times what one officer may spend alone. */
 const usualTimesCostLimit = 10;
 
 /** The most that a purchase may cost without a further approval or sealed bids. */
@@ -44,7 +44,10 @@ async function loadUsualCeiling({ query }: MemberVisit): Promise<Decimal> {
   return Decimal.min(Decimal.mul(costLimit?.amount ?? 0, usualTimesCostLimit), ...limits);
 }
 
-/** A round quantity within that ceiling: 10,000.00 at 1.05 with 7 % tax give 8,000. */
+/**
+ * Returns a round quantity that costs no more than that ceiling. For example, a ceiling of 10,000.00 and a price of
+ * 1.05 plus 7% tax allow 8,900 units, which is rounded down to 8,000.
+ */
 export async function findUsualMaximum(form: FormData, visit: MemberVisit): Promise<string | undefined> {
   const read = createFigureReader(visit);
   const price = read.money(readText(form, 'tiers.0.unitPrice.amount'), true)?.amount;
@@ -56,7 +59,10 @@ export async function findUsualMaximum(form: FormData, visit: MemberVisit): Prom
 
 const isEmpty = (form: FormData, name: string): boolean => form.has(name) && readText(form, name).trim() === '';
 
-/** Members pay at most the price of the smallest order. So with freight, the coordinator has to state the least quantity. */
+/**
+ * The least quantity is 1 by default. With freight, the coordinator has to state it: members are promised the price of
+ * the smallest possible order, and a single unit would then bear all the freight.
+ */
 export const fillInQuantities: Check = async (form, visit) => {
   if (isEmpty(form, 'minimumQuantity.value')) {
     const hasFreight = Number(createFigureReader(visit).money(readText(form, 'charges.0.amount.amount'))?.amount) > 0;
@@ -66,7 +72,7 @@ export const fillInQuantities: Check = async (form, visit) => {
   if (isEmpty(form, 'minimumQuantity.value')) filled.set('minimumQuantity.value', '1');
   const maximum = isEmpty(form, 'maximumQuantity.value') && (await findUsualMaximum(form, visit));
   if (maximum) filled.set('maximumQuantity.value', visit.format.typed(maximum));
-  // The date is filled in beforehand, and means nothing without a shop price.
+  // The date of the price comparison is preset in the form, and means nothing if no shop price was typed.
   if (isEmpty(form, 'priceAlone.amount')) filled.delete('comparedAt.start');
   return filled;
 };

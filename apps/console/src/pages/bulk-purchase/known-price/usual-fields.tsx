@@ -1,4 +1,7 @@
-// The nine fields that most purchases at a known price need. `fields.tsx` has the others.
+// The nine fields that are always shown in the form for a purchase at a known price. `fields.tsx` has the folded ones.
+//
+// `earlier` has the values of a purchase that is repeated or corrected, and `last` those of the group's latest
+// purchase. `priceAlone` is the shop price that a member would pay without the group.
 import { FieldRow, Hidden, Input } from '../../../components';
 import { EarlierPaper } from '../../../parts/corrections/earlier-paper';
 import { SupplierField } from '../../../parts/pickers/typed-supplier';

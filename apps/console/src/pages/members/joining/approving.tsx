@@ -1,9 +1,11 @@
-// What follows once a request to join is passed on: the firm's delegate can answer, and a second officer approves it.
+// The cards for requests to join that a coordinator has matched with a member, and so "passed on". A delegate, who
+// already acts for that member, can agree or refuse. A second officer approves a request by typing the four digits that
+// its sender was shown. Fields such as `each.decisions.3.number` belong to one row of the form (see forms/requests.ts).
 import { Card, Checks, Field, FieldGroup, Form, MenuForm, Row, RowMenu, Stack, Table } from '../../../components';
 import { isSameName } from '../../../parts/members/same-name';
 import { joinWithDots } from '../../../texts/join';
 import { isViewer, useMemberVisit, type MemberVisit } from '../../../visit';
-import { describeRivals, nameRequest, numberRow, type PassedOn, type Request } from './query';
+import { describeRivals, nameRequest, toRowIndex, type PassedOn, type Request } from './query';
 
 interface Props {
   readonly requests: readonly PassedOn[];
@@ -38,7 +40,7 @@ export function Approving({ requests, allRequests }: Props) {
 function NumberRow({ request, allRequests }: { readonly request: PassedOn } & Pick<Props, 'allRequests'>) {
   const visit = useMemberVisit();
   const { name, match } = request;
-  const row = `each.decisions.${numberRow(request)}.`;
+  const row = `each.decisions.${toRowIndex(request)}.`;
   const choice = new URLSearchParams({ proposalId: match.id, verdict: 'FOR', about: name });
   return (
     <FieldGroup label={nameRequest(request)}>

@@ -1,4 +1,6 @@
-// What the server does with the coordinator's form of requests to join before it calls the API.
+// Checks the form in which a coordinator says which member and person each request to join is for, and turns it into
+// the input of `matchJoinRequests`. Row 3 of the form has the tick box `each.matches.3.`, and the choices
+// `each.matches.3.enterpriseId` and `each.matches.3.personId`.
 import type { Check, FormDeclaration } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { refuse } from '../../../forms/refuse';
@@ -10,7 +12,7 @@ export const newChoice = 'new';
 
 const choicePattern = /^(each\.matches\.\d+\.)(enterpriseId|personId)$/;
 
-/** Refuses a ticked row with an open choice, and turns the options for somebody new into the API's input. */
+/** Refuses a ticked row in which nothing is chosen. The API takes a new member or person as an absent id. */
 export const readMatches: Check = (sentForm) => {
   const form = toForm([...sentForm]);
   for (const name of sentForm.keys()) {
@@ -25,7 +27,7 @@ export const readMatches: Check = (sentForm) => {
   return [...form.keys()].some((name) => /^each\.matches\.\d+\.$/.test(name)) ? form : refuse('NOTHING_TICKED', null);
 };
 
-/** The API's sentences for these refusals are about other forms. */
+/** The usual texts of these refusals were written for other forms, so this form shows texts of its own. */
 const codesOfRefusals = {
   ALREADY_A_MEMBER: 'JOIN_FIRM_EXISTS',
   ALREADY_DECIDED: 'JOIN_REFUSED_BY_FIRM',

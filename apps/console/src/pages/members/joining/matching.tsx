@@ -1,11 +1,13 @@
-// The coordinator's part of the requests to join: who has asked for which member.
+// The form in which a coordinator goes through new requests to join. For each, they choose the member that the person
+// wants to act for, or a new one, and say whether the person is in the register already. The ticked rows are then
+// passed on to a second officer. Field names such as `each.matches.3.enterpriseId` are explained in forms/requests.ts.
 import { idsOf } from '@jointly/kernel';
 import { Card, Checkbox, CheckboxList, Checks, Field, FieldGroup, Form, MenuForm, Stack } from '../../../components';
 import type { Named } from '../../../parts/pickers/parties';
 import { joinWithDots } from '../../../texts/join';
 import { useMemberVisit, withParameter, type MemberVisit } from '../../../visit';
 import { newChoice } from './checks';
-import { describeRivals, nameRequest, numberRow, type Request } from './query';
+import { describeRivals, nameRequest, toRowIndex, type Request } from './query';
 
 interface Props {
   readonly requests: readonly Request[];
@@ -45,7 +47,7 @@ function MatchRow({ request, allRequests, members }: RowProps) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const { id, name, firm, status, suggestion } = request;
-  const row = `each.matches.${numberRow(request)}.`;
+  const row = `each.matches.${toRowIndex(request)}.`;
   const choice = new URLSearchParams({ requestId: id, about: name }).toString();
   const likely = suggestion?.enterprises ?? [];
   const options = {
@@ -80,6 +82,8 @@ function listWarnings(visit: MemberVisit, request: Request, allRequests: readonl
   const { phone, email, status, suggestion } = request;
   const rivals = describeRivals(visit, request, allRequests);
   const contacts = joinWithDots(phone, email);
+  // This finds a contact person of the same name whom the approval can't sign in, usually because they have signed in
+  // before.
   const namesake = suggestion?.candidates.find(
     ({ isOfficer, wasSignedIn, signsIn }) => !isOfficer && !wasSignedIn && !signsIn,
   );

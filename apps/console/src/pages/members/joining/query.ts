@@ -1,3 +1,5 @@
+// The query of the page of requests to join, and the helpers that its cards share. A request has a `suggestion` of whom
+// it probably means until a coordinator passes it on for approval. From then on, it has a `match`.
 import { graphql, type ResultRow } from '../../../api/graphql';
 import { isSameName } from '../../../parts/members/same-name';
 import { joinWithDots } from '../../../texts/join';
@@ -66,12 +68,14 @@ export const nameRequest = ({ name, firm, match }: Request): string =>
   joinWithDots(name, match?.enterprise?.name ?? firm);
 
 /**
- * The number of a request's row in a form. It follows from the request's id. So a refused form shows what was typed
- * beside the right person, even if others have asked or were let in meanwhile.
+ * The index of a request's row in a form. It is made from the request's id, and not from its place in the list. So a
+ * refused form shows what was typed beside the right person, even if others have asked or were let in meanwhile.
  */
-export const numberRow = ({ id }: Request): number => parseInt(id.slice(-10), 16);
+export const toRowIndex = ({ id }: Request): number => parseInt(id.slice(-10), 16);
 
-/** Tells requests for the same firm from others, by the member that they are or probably are for. */
+/**
+ * Returns a key that is equal for requests for the same firm: the name of the member, if known, or else the typed one.
+ */
 export function identifyFirm({ firm, match, suggestion }: Request): string {
   const [suggested, another] = suggestion?.enterprises ?? [];
   const member = match?.enterprise ?? (another ? undefined : suggested);

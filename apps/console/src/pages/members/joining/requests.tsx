@@ -1,4 +1,6 @@
-// `/members/requests`: the people who have asked to join. Each viewer gets the part that is theirs to decide.
+// The page `/members/requests` lists the people who have asked to join. A request takes up to three steps, and each
+// viewer gets the cards for their own: a coordinator matches it with a member (`toMatch`), somebody who already acts
+// for that member may agree or refuse (`toAnswer`), and a second officer approves it (`toApprove`).
 import { partition, sortBy } from 'es-toolkit';
 import { Card, EmptyState, LinkButton } from '../../../components';
 import type { Page } from '../../../page';

@@ -1,5 +1,6 @@
-// After its rows are entered, a statement is compared with the cash book. The address of that page has the key under
-// which the server keeps the statement for a while, as in `bank?compare=…`.
+// After a treasurer has imported a bank statement, the next page compares that statement with the cash book. So that it
+// need not be uploaded again, the server keeps it for a while under a key, which the page's address has:
+// `bank?compare=<key>`.
 import { withQuery } from '../../../address/with-query';
 import { parsedField } from '../../../forms/form-text';
 import { findKeptText, keepText, withKeptValues } from '../../../forms/kept-values';

@@ -1,4 +1,5 @@
-// Writes the fields of a payment as query strings, so that one field of the form can carry them all.
+// The form that imports a bank statement has a row for each payment. Several values of a row travel in one form field,
+// as a query string such as "direction=IN&amount.amount=40.00". This file writes these strings.
 import { ifSet } from '@jointly/kernel';
 import { rowText } from '@jointly/tables';
 import type { TakenRow } from '../../../parts/lists/load-list';
@@ -9,7 +10,7 @@ import { toPartyFields } from '../payments/pay';
 import type { Match } from './bank.query';
 import { findRest, isPartlyEntered } from './recorded';
 
-/** The fields of the payment, without its party. */
+/** Encodes the payment without its party. If a part of the row is recorded already, the amount is only what is left. */
 export function encodePayment({ value, original }: TakenRow<Match>, { format }: MemberVisit, book: Book): string {
   const { day, direction, reference } = value;
   const { amount, currency } = findRest(value);

@@ -1,4 +1,6 @@
-// The choices for a row of a bank's list that is an entry of the book itself: an income, an expense or a transfer.
+// Not every row of a bank statement is a payment of a member or a supplier. A bank fee is an expense of the association
+// itself, and a cash withdrawal is a transfer between its accounts. This file lists the choices for such rows in the
+// form that imports the statement. The value of a choice is a query string with the fields of the entry.
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { listCategories } from '../categories';

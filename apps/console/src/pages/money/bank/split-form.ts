@@ -1,7 +1,10 @@
-// Turns each split row of a bank's list into one row for each part. A row is split by its choice, which then lists the
-// parts, or by these fields, shown for the row with the number 3:
-// - `split.3.name` and `split.3.amount` are typed, once for each line.
-// - `split.3.suggested` has a party that the row names, with its named bills.
+// One row of a bank statement can pay for several members, such as 70.00 that are 30.00 for Birch and 40.00 for Cedar.
+// When the import form is sent, this file replaces such a row with one row for each part. The parts of row 3 come from:
+// - `each.payments.3.`, the row's choice, if the treasurer has picked the suggested split, or
+// - `split.3.name` and `split.3.amount`, which the treasurer types once for each part. The hidden fields
+//   `split.3.suggested` add the bills that the row names for a party.
+//
+// `each.payments.3.with` has the day, the amount and the reference of the row, as a query string.
 import { uniq } from 'es-toolkit';
 import type { Unclear } from '@jointly/console-contract';
 import type { Check } from '../../../forms/define-form';
@@ -24,7 +27,7 @@ export const encodeParts = (parts: readonly Part[]): string =>
 const readAll = (form: FormData, name: string): string[] =>
   form.getAll(name).filter((value) => typeof value === 'string');
 
-/** The last choice of a row counts. */
+/** Reads the parts from the row's choice. If the form has several choices for the row, the last one counts. */
 function readChosenParts(form: FormData, row: string): Part[] {
   const choice = readAll(form, `each.payments.${row}.`).findLast(Boolean);
   return Object.values(parsedField(new URLSearchParams(choice).get('parts') ?? '[]')) as Part[];
@@ -57,7 +60,7 @@ function checkParts(parts: readonly Part[], payment: URLSearchParams, { format }
   return unclear('SPLIT_DIFFERS', { text, sum: show(sum), amount: show(whole) });
 }
 
-/** The rows of the parts get numbers that no list reaches. */
+/** The number of a part's new row. It is above a million, so that it can't be that of a row of the statement. */
 const numberPart = (row: string, index: number): number => (index + 1) * 1_000_000 + Number(row);
 
 function replaceByParts(form: FormData, row: string, parts: readonly Part[]): FormData {
@@ -76,6 +79,7 @@ function replaceByParts(form: FormData, row: string, parts: readonly Part[]): Fo
 
 export const splitRows: Check = (form, visit) => {
   if (!form.has('parties')) return form;
+  // The field `parties` maps each name that can be typed to the query string of that party.
   const parties = parsedField(readText(form, 'parties')) as Readonly<Record<string, unknown>>;
   const rows = uniq([...form.keys()].flatMap((name) => /^each\.payments\.(\d+)\.with$/.exec(name)?.[1] ?? []));
   let splitForm = withoutFields(form, /^split\./);

@@ -1,4 +1,6 @@
-// Splits a row of a bank's list between members. The list's setting `split.5` says how many lines are shown for row 5.
+// The fields with which a treasurer divides one row of a bank statement among several members, with a name and an
+// amount on each line. `said` has the settings of the import's preview. Its setting `split.5` is the number of lines
+// that are shown for row 5 of the file. split-form.ts reads the fields when the form is sent.
 import { range } from 'es-toolkit';
 import { Row } from '../../../components';
 import { readText } from '../../../forms/form-text';
@@ -19,7 +21,7 @@ interface RowProps {
   readonly row: TakenRow<Match>;
 }
 
-/** Returns 0 for a row that is not being split. A fee has the place of its payment, and is never split. */
+/** Returns 0 for a row that is not being split. A fee is never split, though it has the same `place` as its payment. */
 export const countLines = ({ place, value }: TakenRow<Match>, said: Said): number =>
   value.isFee ? 0 : Math.min(mostLines, Number(said[`split.${place}`]) || 0);
 

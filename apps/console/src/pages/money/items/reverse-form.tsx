@@ -9,9 +9,10 @@ import { AboutItem, type ItemProps } from './item-forms';
 import type { Item } from './items.query';
 
 /**
- * Applies the form's field `cause`. For a mistake, it has the date of the wrong entry, which the reversal gets too, as
- * if that entry had never been made. It has `RETURNED` if the bank returned the payment, and `LATER` if another event
- * undoes the entry.
+ * Turns the form's field `cause` into the mutation's input. The field has one of three values:
+ * - The date of the entry, if that was a mistake. The reversal gets the same date, as if the entry had never been made.
+ * - `RETURNED`, if the bank has returned the payment.
+ * - `LATER`, if something else has undone the entry since.
  */
 export const applyCauseOfReversal: Check = (form) => {
   const cause = readText(form, 'cause');
@@ -26,6 +27,7 @@ const isReceivedPayment = (item: Item): boolean => Boolean(item.paidAt) && !item
 
 export function ReverseForm({ book, item }: ItemProps) {
   const { t, format, address } = useMemberVisit();
+  // `belongsAt` is the real date of an entry that was booked later, because its year was already closed.
   const entryDate = item.belongsAt ?? item.datedAt;
   const values = { day: format.day(entryDate), money: item.paidAt ? 'yes' : 'no' };
   const laterCauses = isReceivedPayment(item)

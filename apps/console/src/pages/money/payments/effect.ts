@@ -1,4 +1,7 @@
-// Says what a member's payment will do, in the preview of a bank's list and to the person who approves it.
+// Says in words what a member's payment will do, in the preview of a bank statement and to the person who approves it.
+//
+// `recovered` is what it pays of debts that were written off. `credit` is by how much the member's credit rises.
+// `freed` is the part of that which is other money: it had settled the same bills meanwhile, and is now free again.
 import type { ResultOf } from 'gql.tada';
 import { compact, uniq } from 'es-toolkit';
 import { graphql } from '../../../api/graphql';
@@ -39,7 +42,7 @@ export function describeEffect(
   { items, itemCount: count, recovered, credit, freed }: Effect,
 ) {
   const titles = uniq(compact(items.map((item) => billFor({ t, format }, item))));
-  const rest = subtract(credit, freed);
+  const overpaid = subtract(credit, freed);
   return compact([
     count > 0 &&
       (titles.length > 0
@@ -47,6 +50,6 @@ export function describeEffect(
         : `${t('money.bank.paysBills', { count })}.`),
     isAboveZero(recovered) && t('money.effect.recovered', { amount: format.exact(recovered) }),
     isAboveZero(freed) && t('money.effect.freed', { amount: format.exact(freed) }),
-    isAboveZero(rest) && t('money.effect.credit', { amount: format.exact(rest) }),
+    isAboveZero(overpaid) && t('money.effect.credit', { amount: format.exact(overpaid) }),
   ]).join(' ');
 }
