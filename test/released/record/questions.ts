@@ -47,6 +47,8 @@ const furtherFigures = [
   'debtsByAge(first: 10)',
   'proposals',
   'waitingResults',
+  'joinRequests',
+  'dueDebtors',
 ];
 
 const figuresOfMembers = ['results', 'groupResults', 'suggestions(first: 10)', 'openedSuggestions'];

@@ -7,6 +7,7 @@ import { birr, found, type Village } from '../../support/scenes/village';
 import { playJointActions, openRound, type Subjects } from './scenes/joint-actions';
 import { playMembersAffairs } from './scenes/members-affairs';
 import { billDues, paymentOf } from './scenes/money';
+import { playOwnPhones } from './scenes/own-phones';
 
 export const association = 'village';
 export const startOfStory = '2026-01-05T08:00:00.000Z';
@@ -48,7 +49,8 @@ export async function playStory(server: SpawnedServer): Promise<Story> {
 
   await moveClock(server, endOfStory);
   const roundId = await openRound(village, jointActions['agreement']!.id, 2, '2026-10-20T14:00:00Z');
-  const subjects = { ...jointActions, ...affairs, 'open round': { query: 'orderRound', id: roundId } };
+  const ownPhones = await playOwnPhones(server, village);
+  const subjects = { ...jointActions, ...affairs, ...ownPhones, 'open round': { query: 'orderRound', id: roundId } };
   const story = { village, subjects, programKey: await makeProgramKey(village), ...(await leaveWaiting(village)) };
   await caughtUp(server);
   return story;
