@@ -30,7 +30,14 @@ import { partPaymentsField, type PartPayment } from '../events/proceeds';
 import { awaitsCorrectedBill, isComplete, salePhase } from '../phase';
 import { refusal } from '../refusals';
 import { isContracted, type SaleRule } from '../rules';
-import { hasSomethingToShare, isGainOutdated, listShares, withPartPayments, type Share } from '../sharing';
+import {
+  hasSomethingToShare,
+  isGainOutdated,
+  listShares,
+  withPartPayments,
+  wouldShareTooMuch,
+  type Share,
+} from '../sharing';
 import { creditedTo, requireContract, type Cost, type Sale } from '../state';
 import { listBuyerAccounts, listUnsettledLots, type BuyerAccounts } from '../unsettled-lots';
 import { saleCommand } from './sale-command';
@@ -46,7 +53,8 @@ type Sharing = { readonly partPayments?: readonly PartPayment[] };
 
 const somethingIsNew: SaleRule<Sharing> = (sale, { data }) => {
   const changesPart = ({ lotId, amount }: PartPayment) => amount.minor !== (sale.lots.get(lotId)?.sharedPart ?? 0);
-  return hasSomethingToShare(sale) || data.partPayments?.some(changesPart) ? undefined : refusal('NOTHING_TO_SHARE');
+  const isNew = hasSomethingToShare(sale) || data.partPayments?.some(changesPart);
+  return isNew && !wouldShareTooMuch(sale, data.partPayments) ? undefined : refusal('NOTHING_TO_SHARE');
 };
 
 /** No more is shared of a lot than the buyer has paid. This also holds for an earlier part payment that has bounced. */
