@@ -2,7 +2,7 @@
 // decided it, and which "papers" it cites. A paper is an attached document, such as an invoice or a receipt.
 import { upperFirst } from 'es-toolkit';
 import type { FigureTable, Timeline, TimelineEntry } from '@jointly/audit';
-import { localDay } from '@jointly/kernel';
+import { isPartyId, localDay } from '@jointly/kernel';
 import { describeEvent } from '@jointly/read-models';
 
 export function tabulateEntries(timeline: Timeline, timeZone: string, sequences: readonly number[]): FigureTable {
@@ -27,7 +27,7 @@ export function tabulateEntries(timeline: Timeline, timeZone: string, sequences:
 
 /** Where the log lacks the name of a member, a person or a supplier, the id is printed. */
 const nameOrPartyId = (timeline: Timeline, id: string): string | undefined =>
-  timeline.nameOf(id) ?? (/^(enterprise|person|supplier)_/.test(id) ? id : undefined);
+  timeline.nameOf(id) ?? (isPartyId(id) ? id : undefined);
 
 function describeDecisions(timeline: Timeline, { decisions }: TimelineEntry): string {
   const nameOf = (personId: string | null) => (personId ? nameOrPartyId(timeline, personId) : 'Jointly');

@@ -2,7 +2,7 @@
 // figure follows from. These events are called steps. The class `Explained` collects them while the log is read.
 import { Explained, type AskedFigure, type ExplainedFigure, type RecomputedPeriod, type Step } from '@jointly/audit';
 import { savings, type Participation } from '@jointly/indicators';
-import { formatFigure, type Money } from '@jointly/kernel';
+import { formatFigure, isPartyId, type Money } from '@jointly/kernel';
 import { describeEvent } from '@jointly/read-models';
 import { Failure } from '@jointly/terminal';
 import { figuresInWords, periodHeading } from './period';
@@ -30,7 +30,7 @@ export const explain = (path: string, enterprise: string, options: Options): Pro
 
 async function explainFrom(source: Source, enterprise: string, { figure, json }: Options): Promise<void> {
   // Only enterprises, people and suppliers have names. Where an export lacks a name, the id is printed.
-  const nameOf = (id: string) => (/^(enterprise|person|supplier)_/.test(id) ? explained.nameOf(id) : undefined);
+  const nameOf = (id: string) => (isPartyId(id) ? explained.nameOf(id) : undefined);
   const explained: Explained = new Explained(enterprise, (event) => describeEvent(event, { nameOf }));
   await forEachAuditInput(source, 'Calculating', (input) => explained.take(input));
   const { namesakes } = explained;

@@ -23,6 +23,9 @@ export const platform = 'platform' as AssociationId;
 /** The actor where no person acts: for deadlines, process managers and the installation itself. */
 export const systemActor = 'system' as PersonId;
 
+/** Whether this is the id of an enterprise, a person or a supplier. Their names are encrypted in the log. */
+export const isPartyId = (id: string): boolean => /^(enterprise|person|supplier)_/.test(id);
+
 // Must never change: every id in every log is derived from it.
 const namespace = parse('6b5f0f1e-4c64-5d0b-9a3e-6f8d2f0c7a11');
 

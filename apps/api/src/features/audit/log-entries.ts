@@ -20,12 +20,13 @@ import { allEvents, associationStream, isWithin, type ActiveAssociation, type Ty
 import type { ReadModels } from '@jointly/installation';
 import {
   EventRegistry,
+  isPartyId,
+  isSealed,
   orThrow,
   readLeafBody,
   sealedAt,
   type RecordedEvent,
   type SealedField,
-  isSealed,
 } from '@jointly/kernel';
 import { chooseListedTopic, findCitedPapers, topicOf, writeSentence } from '@jointly/read-models';
 import { fieldLabel, showValues } from '../proposals/change-shapes';
@@ -34,7 +35,7 @@ import { loadDecisionSteps, loadApprovedChange } from './decisions';
 import { findAmount, happenedAt, listEventFields } from './event-content';
 import type { LogEntry } from './log-entry-shapes';
 import { withAmounts } from './minor-units';
-import { isPartyId, loadNames } from './names';
+import { loadNames } from './names';
 import { shownFields } from './recorded-fields';
 
 const registry = new EventRegistry(allEvents);

@@ -2,7 +2,7 @@
 import { filterAsync } from 'es-toolkit';
 import type { VisibleScope } from '@jointly/audit';
 import type { ReadModels } from '@jointly/installation';
-import { isSealed } from '@jointly/kernel';
+import { isPartyId, isSealed } from '@jointly/kernel';
 import type { TitledDocument } from '@jointly/read-models';
 import { isFull } from '../../core/rights/inspect';
 import { isOpenedBy } from '../../core/rights/permit';
@@ -22,8 +22,6 @@ export const keepPermitted = (titled: readonly TitledDocument[], scope: VisibleS
 
 /** Matches anything that looks like an id: a lower-case prefix, "_" and the rest, as in "enterprise_4f2a". */
 const idPattern = /\b[a-z]+_[\w-]+/g;
-
-export const isPartyId = (id: string): boolean => /^(enterprise|person|supplier)_/.test(id);
 
 /** Collects the ids in all texts and names of fields, at any depth. */
 function collectIds(data: unknown, ids: Set<string>): void {

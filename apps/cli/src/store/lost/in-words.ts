@@ -6,6 +6,7 @@ import { allEvents, AssociationErased, ErasureRecordAccepted, findTimeZone, find
 import type { LogRows } from '@jointly/event-store';
 import {
   EventRegistry,
+  isPartyId,
   isSealed,
   oneLine,
   parseStreamId,
@@ -20,8 +21,6 @@ import { describeEvent, isBookkeeping } from '@jointly/read-models';
 const registry = new EventRegistry(allEvents);
 
 const instantPattern = /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z/g;
-
-const isPartyId = (id: string): boolean => /^(enterprise|person|supplier)_/.test(id);
 
 /**
  * Whether nobody has to enter the event again. The system records erasures too, but the operator has to repeat them.
