@@ -1,4 +1,5 @@
-// What the page and its worker send each other.
+// The messages between the offline verifier's page and its web worker. The worker checks the file that an auditor
+// chose, and writes each view of the result as HTML. The page only shows it.
 
 /** The page asks once for a check, and then for each view that the auditor opens. */
 export type Request =
@@ -19,10 +20,12 @@ export interface Chosen {
   readonly kept: readonly File[];
   /** A key or checkpoints that the auditor typed or pasted. */
   readonly typed: string;
+  /** The documents that events name as evidence, such as receipts and invoices. */
   readonly papers: readonly File[];
 }
 
 export interface View {
+  /** The result of the check, which is the same for all views of one file. */
   readonly outcome: string;
   readonly isVerdict: boolean;
   readonly html: string;

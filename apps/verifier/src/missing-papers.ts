@@ -1,3 +1,5 @@
+// A "paper" is a document that an event names as evidence by its SHA-256 hash, such as a receipt. If the auditor's
+// files lack one, the verifier's report says why: it is a sealed bid, was erased, was lost, or is kept outside Jointly.
 import type { NamedPaper } from '@jointly/audit';
 import { localDay } from '@jointly/kernel';
 import type { Translate } from './translate';
@@ -13,7 +15,7 @@ export function describeMissingPaper(paper: NamedPaper, missingPapers: string, t
   if (paper.isSealedBid) return `${name} ${t('verifier.missing.bid')}`;
   const start = missingPapers.indexOf(sha256);
   if (start === -1) return name;
-  // The address shows whether a paper was uploaded. An erased paper has none.
+  // The line of an erased paper has no address. The address of an uploaded paper ends with its hash.
   const [, address] = /^.*Its address is (.*)/.exec(missingPapers.slice(start)) ?? [];
   if (address === undefined) return `${name} ${t('audit.entry.paperErased')}`;
   const wasUploaded = address.endsWith(`:${sha256}`) || address === 'unknown';

@@ -1,5 +1,8 @@
 // Finds where the lines of a log were damaged. One lost line makes many checks fail, and makes innocent people look as
 // if they had no right to act. So a verdict names the damage as the cause, and judges nobody by what comes after it.
+//
+// Each association's events are numbered from 1 (`sequence`). If event 8 follows event 5, then 6 and 7 are missing. If
+// 6 comes later, it was moved. A checkpoint is a signed hash of an association's first `size` events.
 import { platform, type AssociationId } from '@jointly/kernel';
 import type { Finding } from './checks/check';
 import { maxListed } from './findings';
@@ -25,7 +28,10 @@ export class Damages {
   private readonly highestSequences = new Map<AssociationId, number>();
   /** The damaged lines since the last intact event. Each may have been an event, whose absence is then no news. */
   private damagedLineCount = 0;
-  /** The damage that was noted for a name without its event. The next event shows whether that event is missing. */
+  /**
+   * The damage that was noted for a line with a party's name that does not follow its event. It counts as moved, unless
+   * the next event shows that its own event is missing.
+   */
   private strayName: Damage | undefined;
 
   /** Whether this association's events so far are all there. Its founding rests on the installation's own log. */
@@ -33,6 +39,7 @@ export class Damages {
     return !this.damagedLogs.has(association) && !this.damagedLogs.has(platform);
   }
 
+  /** Takes the next line of the file: an event, a figure that the server has `shown`, or something unreadable. */
   take(input: AuditInput): void {
     if (input.is === 'event') {
       const position = { association: input.entry.place.association, sequence: input.entry.sequence };
@@ -64,7 +71,9 @@ export class Damages {
     this.add('cutOff', { association, sequence: this.highestSequences.get(association) ?? 0 });
   }
 
-  /** A server's figure follows the event up to which it counts, so it shows a lost end before the checkpoint does. */
+  /**
+   * A figure comes after the last event that it counts. If that event has not come, the events up to it are missing.
+   */
   private takeFigure({ association, sequence }: Position): void {
     if (sequence > (this.highestSequences.get(association) ?? 0)) this.passGap({ association, sequence: sequence + 1 });
   }
@@ -89,6 +98,7 @@ export class Damages {
     const firstMissing = (this.highestSequences.get(association) ?? 0) + 1;
     this.highestSequences.set(association, sequence - 1);
     this.damagedLogs.add(association);
+    // The damaged lines were reported already, and may be just these events.
     if (sequence - firstMissing <= this.damagedLineCount) return;
     if (this.strayName && this.listed.at(-1) === this.strayName) this.listed.pop();
     this.add('missing', { association, sequence: firstMissing + this.damagedLineCount }, sequence - 1);

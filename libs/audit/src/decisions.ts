@@ -22,6 +22,7 @@ const maxProposals = 5;
 /** The most steps that are searched before or after an event. No decision has that many. */
 const maxSteps = 21;
 
+/** Lists what this event does to proposals. `id` names the subject of each, such as a payment. */
 export const listOwnSteps = (event: RecordedEvent) =>
   listDecisionSteps(event)
     .filter(({ as }) => as !== 'ENDS')
@@ -129,6 +130,11 @@ export function withProposerAsActor(event: RecordedEvent, changeSteps: readonly 
   return { ...event, metadata: { ...event.metadata, actor: proposal.event.metadata.actor } };
 }
 
+/**
+ * Lists the steps that an auditor sees for the event `sequence`.
+ * @param steps those of the decisions that the event itself is part of
+ * @param change those of the approved change that the event carries out, if it does
+ */
 export function listShownSteps(
   sequence: number,
   steps: readonly DecidingStep[],

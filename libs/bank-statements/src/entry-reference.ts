@@ -1,4 +1,5 @@
-// Builds the reference with which a row of a bank's list is entered in the book.
+// When a row of a bank statement is entered as a payment, the entry gets a text as its `reference`. This file builds
+// it. A "payment reference" is something else: eight digits that identify a member or a bill, which the payer quotes.
 import { isSubset, uniq } from 'es-toolkit';
 import { findPaymentReferences } from '@jointly/kernel';
 import type { BankRow } from './list';

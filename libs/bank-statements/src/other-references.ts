@@ -1,5 +1,6 @@
-// Banks put the payer's reference in many fields, such as an "end-to-end id". Most of the time these fields hold only
-// codes that nobody wants to read. So they are no part of a row's text, and are only searched for references.
+// A payer quotes a payment reference, which is eight digits that identify a member or a bill. Banks put it in many
+// fields of a statement, such as an "end-to-end id". Most of the time these fields hold only codes that nobody wants to
+// read. So they are no part of a row's text, and are only searched for payment references.
 import { findPaymentReferences } from '@jointly/kernel';
 import type { BankRow } from './list';
 

@@ -11,6 +11,7 @@ export interface Archive {
   readonly log: File;
   /** The log's public key, as the host states it. */
   readonly key: string;
+  /** The documents that events name as evidence, such as receipts and invoices. */
   readonly papers: readonly File[];
   /** The text of missing-papers.txt, with one line for each paper. */
   readonly missingPapers: string;

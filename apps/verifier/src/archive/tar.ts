@@ -16,6 +16,7 @@ export async function listTarFiles(tar: Blob): Promise<File[]> {
   for (;;) {
     const contentStart = position + blockBytes;
     const header = await tar.slice(position, contentStart).arrayBuffer();
+    // The header has the name at byte 0, and the size as an octal number at byte 124.
     const name = readField(header, 0, 100);
     const size = Number.parseInt(readField(header, 124, 12), 8);
     // Empty blocks follow the last file.

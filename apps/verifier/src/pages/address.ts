@@ -1,6 +1,9 @@
-// The address of a view is the fragment of the page's URL, so the browser's Back button works.
+// Reads and writes the address of a view in the offline verifier. It is the fragment of the page's URL, so the
+// browser's Back button works. For example, `#view=compare&from=2026-01-31&day=2026-06-30` compares the association's
+// figures on two days.
 import type { Outline, Subject } from '@jointly/audit';
 
+/** The views of what the checked file contains. The only other view is the verdict of the check. */
 export const recordViews = ['day', 'months', 'compare', 'entry'] as const;
 
 export interface Address {
@@ -10,6 +13,7 @@ export interface Address {
   readonly day: string;
   /** The day with which `day` is compared. */
   readonly from: string;
+  /** The number of the event that the view `entry` shows. */
   readonly entry: string;
 }
 

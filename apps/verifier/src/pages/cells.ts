@@ -1,4 +1,5 @@
-// Writes the cells of a table for people, and for a spreadsheet.
+// Writes the cells of a table for people, and for a spreadsheet. A cell is empty, a text, a count, an amount such as `{
+// amount: '12.50' }`, or a day such as `{ day: '2026-03-31' }`.
 import { memoize } from 'es-toolkit';
 import type { FigureTable } from '@jointly/audit';
 import { writeCsvRow, type SheetCell } from '@jointly/tables';
@@ -31,12 +32,12 @@ export function toCsvFile({ columns, rows }: FigureTable, locale: string, entrie
   const sheet = entriesLabel
     ? [
         [...columns, entriesLabel],
-        ...rows.map(({ cells, entries = [] }) => [...cells, entries.map(withSign).join(' ')]),
+        ...rows.map(({ cells, entries = [] }) => [...cells, entries.map(withHashSign).join(' ')]),
       ]
     : [columns, ...rows.map(({ cells }) => cells)];
   // Without the byte order mark, Excel misreads accents.
   return new Blob(['\uFEFF', ...sheet.map((row) => writeCsvRow(row, decimalMark))], { type: 'text/csv' });
 }
 
-/** A spreadsheet in French would read "12 345" as one number. */
-const withSign = (sequence: number): string => `#${sequence}`;
+/** Writes the number of an entry as "#12". A spreadsheet in French would read the entries "12 345" as one number. */
+const withHashSign = (sequence: number): string => `#${sequence}`;

@@ -1,4 +1,5 @@
-// Shows one entry of the log: what it says, who approved it, and its papers.
+// The offline verifier's view of one entry (an event) of the log: what it says, who approved it, and its papers, which
+// are the documents that it names as evidence. `visit` has the checked file and the address of the view.
 import type { VNode } from 'preact';
 import type { TimelineEntry } from '@jointly/audit';
 import { localTime } from '@jointly/domain';
@@ -31,7 +32,7 @@ export async function showEntry(visit: Visit): Promise<VNode> {
   const papers = await Promise.all((entry?.papers ?? []).map((sha256) => showPaper(visit, sha256)));
   return (
     <>
-      <Choice visit={visit} />
+      <EntryForm visit={visit} />
       <h2 tabindex={-1}>{t('audit.entry.number', { sequence })}</h2>
       <p>{describeEntry(visit, entry)}</p>
       {entry && (
@@ -49,7 +50,8 @@ export async function showEntry(visit: Visit): Promise<VNode> {
   );
 }
 
-const Choice = ({ visit: { t, address } }: { readonly visit: Visit }) => (
+/** Lets the auditor go to another entry. The hidden fields keep the rest of the address. */
+const EntryForm = ({ visit: { t, address } }: { readonly visit: Visit }) => (
   <form class="choices">
     {(['view', 'of', 'from', 'day'] as const).map((name) => (
       <input type="hidden" name={name} value={address[name]} />

@@ -1,4 +1,6 @@
-// The figures of the association, a member or a joint action: on one day, month by month, or on two days.
+// The offline verifier's view of the figures of the association, a member or a joint action: on one day, month by
+// month, or on two days. `address` is what the auditor chose, and `outline` says which days, members and joint actions
+// the checked file covers.
 import { TimelineTables, type FigureTable } from '@jointly/audit';
 import { findSubject } from './address';
 import { Charts } from './charts';

@@ -4,7 +4,7 @@ import { formatCell, readDay, readNumber, toCsvFile } from './cells';
 import { describeEntry } from './entry';
 import type { Visit } from './visit';
 
-/** A browser takes seconds to lay out more. The saved table has all. */
+/** A browser takes seconds to lay out more rows, or more links to entries of the log. The saved table has all. */
 const maxRows = 500;
 const maxEntries = 1_000;
 
@@ -32,6 +32,7 @@ export function Table({ visit, table }: { readonly visit: Visit; readonly table:
   );
 }
 
+/** Names the CSV file after the association, the table, the member or joint action, and the days that it shows. */
 function nameFile({ timeline, outline, address: { view, of: id, from, day } }: Visit, table: FigureTable): string {
   const name = id && (timeline.nameOf(id) ?? id).replace(/[^\p{L}\p{N}]+/gu, '-').slice(0, 40);
   const days = [...(view === 'compare' ? [from] : []), ...(view === 'months' ? [] : [day])];

@@ -1,3 +1,4 @@
+// The offline verifier's first view. It shows the result of checking a file, and the sections of the report.
 import type { ComponentChildren } from 'preact';
 import type { Report } from '../report';
 

@@ -32,7 +32,10 @@ export class Views {
     return { outcome: this.checked.outcome, isVerdict, html: renderToString(content), files };
   }
 
-  /** Undefined if the file has no figures that can be shown. */
+  /**
+   * Collects what the parts of one view need. Undefined if the checked file has no figures that can be shown.
+   * @param files receives the images and downloads that the view links to
+   */
   private beginVisit(fragment: string, files: Blob[]): Visit | undefined {
     const { records } = this.checked;
     const outline = this.findOutline();

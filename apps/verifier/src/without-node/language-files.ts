@@ -1,4 +1,5 @@
-// Replaces `node:fs` and `node:path` in the verifier's bundle, where only the languages use them to read their files.
+// The offline verifier runs in a browser, so its bundle has this file in place of `node:fs` and `node:path`. Only
+// `@jointly/languages` uses them there, to read files such as en.json. These functions serve it the texts from memory.
 import type { Texts } from '@jointly/languages';
 
 let textsByLanguage: Readonly<Record<string, Texts>> = {};

@@ -1,5 +1,6 @@
-// An association may be erased only if the conditions of an erasure hold, or with the signed record of an earlier
-// erasure. The system sends both commands and needs no role, so the check of rights says nothing about them.
+// Audits the erasure of a whole association. That is allowed in two cases: the association is closed and no further
+// step is required, or the operator has the signed record of an earlier erasure that a restore has undone. The system
+// sends both commands and needs no role, so the audit's check of rights says nothing about them.
 import {
   AssociationErased,
   associationStream,
@@ -25,6 +26,7 @@ export function erasureRemarks({ type, stream, recordedAt }: RecordedEvent, hist
 
 /** Checks that the log's key signed each erasure record for the association in whose log it is. */
 export class ErasureRecordCheck {
+  /** The start of the hash of each association's first event. It tells apart associations that had the same id. */
   private readonly foundings = new Map<AssociationId, string>();
 
   check({ leaf, event, place: { association, stream, revision } }: Entry, key: NoteKey | undefined): Remark[] {

@@ -1,5 +1,5 @@
 // An erasure record is one signed line, which says that an association was erased. The operator keeps it outside
-// Jointly. If a restore brings the association back, the record replaces the conditions of a second erasure.
+// Jointly. If a restore brings the association back, the record allows erasing it again without the usual conditions.
 //
 //   jointly-erasure/<association>/<time of the erasure>/<founding>/<signature of all before it>
 //

@@ -1,4 +1,9 @@
-// Finds what changed between two moments, and the entries that changed it.
+// Finds what changed in the figures between two moments, and the entries (the numbers of the events) that changed it. A
+// member's figures have one "part" for each joint action, and a joint action's have one for each member. If a member's
+// saving rose from 100 to 130, the parts may show 40 more in a purchase and 10 less in a sale.
+//
+// A "line" is one contribution to the figures, such as a member's saving in a purchase. A "mention" says that an event
+// concerns a joint action, or one member in it.
 import { isEqual, pick, uniq } from 'es-toolkit';
 import type { TrustExplanation, WeighedCommitment } from '@jointly/indicators';
 import { groupBy, indexBy } from '@jointly/kernel';
@@ -50,7 +55,7 @@ export function explainDifference(reading: Reading, moments: BeforeAndAfter<Mome
   };
 }
 
-/** Lists what the figures of a member or a joint action consist of: all parts that differ from nothing. */
+/** Lists what the figures of a member or a joint action consist of, by comparing them with an empty start. */
 export function listParts(reading: Reading, moment: Moment, subject: Subject): ChangedPart[] {
   const nothing: Start = { upTo: 0, listLines: () => [], sumUp: (part) => moment.sumUp(part, []) };
   return listChangedParts(reading, { before: nothing, after: moment }, subject);
@@ -90,7 +95,10 @@ const isAbout = ({ action, memberId }: Mention, subject: Subject): boolean =>
   (!subject.actionId || action.id === subject.actionId) &&
   (!subject.memberId || !memberId || memberId === subject.memberId);
 
-/** A new member changes the number of possible participants in every joint action, which explains nothing. */
+/**
+ * The figures to compare. Of the participants, only those who took part (`k`) count. A new member changes the number of
+ * possible participants in every joint action, which explains nothing.
+ */
 const listFigures = ({ participants, ...row }: FigureRow) => [row, participants !== unavailable && participants.k];
 
 const listSequences = (mentions: readonly Numbered<Mention>[]): number[] =>

@@ -1,4 +1,5 @@
-// Keeps the shown events of a log, and finds who approved each and which papers it names.
+// Keeps the events that an audited file shows, by their numbers. For each, it finds who proposed and approved it, and
+// which papers (documents such as receipts) it names as evidence.
 import { uniq } from 'es-toolkit';
 import { listDecisionSteps } from '@jointly/domain';
 import { getOrAdd, type Instant, type RecordedEvent } from '@jointly/kernel';

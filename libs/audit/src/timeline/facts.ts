@@ -1,5 +1,7 @@
 // Keeps the facts of an association by the number of their event, so that any day is found without reading the log
 // again. A fact is what an event means for savings, participation or trust.
+// `upTo` is always the number of the last event that counts, and `Versions` is a list of values by the number of their
+// event.
 import {
   findEarlierStarts,
   folds,
@@ -34,10 +36,12 @@ export interface Mention {
 export class TimelineFacts {
   readonly mentions = new Versions<Mention>();
   private readonly resultsByAction = new Map<string, Versions<ResultFact>>();
+  /** The facts about goods in stock. They are kept apart too, since one joint action can use the stock of another. */
   private readonly stock = new Versions<ResultFact>();
-  /** Each state that a member's commitments in a joint action had, by `idOfPart`. */
+  /** A "part" is a member's commitments in one joint action. This has each state that a part had, by `idOfPart`. */
   private readonly parts = new Map<string, Versions<ReliabilityState>>();
   private readonly memberships = new Versions<Fact>();
+  /** The days of actions that were recorded afterwards. They can show that a membership began earlier. */
   private readonly recordedDays = new Versions<RecordedDays>();
   /** The lines of each joint action as they were last calculated. Most are the same on the next day that is shown. */
   private readonly lastLines = new Map<string, { readonly key: string; readonly lines: readonly ResultLine[] }>();
@@ -46,6 +50,7 @@ export class TimelineFacts {
     actionId?: string | undefined;
     states: Versions<ReliabilityState>;
   }[] = [];
+  /** The version of the formula that the export of a period states. Without it, the latest one applies. */
   private resultsVersion: number | undefined;
 
   /** Starts from the values that the export of a period has in place of earlier events. */

@@ -1,4 +1,8 @@
-// The figures of an association at one moment, by the calculations of the server.
+// Calculates an association's savings, participation and trust at one past moment, from an audited file and with the
+// server's own formulas. A figure is `unavailable` if the file hides or lacks events that it follows from.
+//
+// An auditor's permit can be limited to a period. The export then has an `opening`: values that the server states in
+// place of the earlier events. A "line" is one contribution to the figures, such as a member's saving in a purchase.
 import { once, pick } from 'es-toolkit';
 import { findJudgingTime, findMidday } from '@jointly/domain';
 import {
@@ -33,7 +37,7 @@ export const savingTerms = [
 
 /** The figures since the founding or, under a permit for a period, since its start. */
 export interface FigureRow extends Subject {
-  /** Hard savings and gains, after what the association bore. */
+  /** Savings and gains against proven prices, less what the association bore. */
   readonly saved: OrUnavailable<Money>;
   readonly terms: OrUnavailable<Record<(typeof savingTerms)[number], Money>>;
   /** Savings against a price that somebody could have chosen to suit. They are not in `saved`. */
@@ -53,6 +57,7 @@ export class Moment {
   readonly upTo: number;
   /** Whether the file has everything that savings and kept commitments follow from. */
   readonly isAvailable: boolean;
+  /** When commitments are judged. That is `asOf`, unless the association was closed then. */
   private readonly judgedAt: Instant;
 
   /** @param subject limits what is calculated. Rows can only be asked for within it. */
@@ -118,8 +123,9 @@ export class Moment {
   }
 
   /**
-   * A given commitment has its result at the period's end, but not the day from which that was known. On an earlier
-   * day, only one that was kept and is already due is sure to count.
+   * Whether it is unknown how many commitments were kept at this moment. The opening states each commitment's result at
+   * the period's end, but not the day from which that was known. On an earlier day, only a commitment that was kept and
+   * is already due is sure to count.
    */
   private hasUndatedResult(subject: Subject): boolean {
     if (this.asOf === this.reading.opening?.asOf) return false;

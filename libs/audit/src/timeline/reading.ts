@@ -1,4 +1,8 @@
-// Reads the events of one association, and keeps what its figures on any day follow from.
+// Reads an audited file line by line, and keeps what is needed to calculate one association's figures for any past day:
+// the facts that follow from its events, its rules, and the names of its members and joint actions.
+//
+// An export can hide events, such as ballots. The export of a period also hides all earlier events, and has an
+// `opening` with the values that the server states in their place.
 import {
   actingCategories,
   advanceTime,
@@ -79,6 +83,7 @@ export class Reading {
     return ids.toSorted((first, second) => nameOf(first).localeCompare(nameOf(second), 'en'));
   }
 
+  /** Takes the opening values, if this line of the server's figures has them. */
   private open(line: ShownFigure): void {
     const opening = readPeriod(line)?.opening;
     if (!opening) return;
@@ -128,6 +133,7 @@ export class Reading {
     return this.time.asOf;
   }
 
+  /** Keeps the facts of an event. A hidden event makes a gap, unless it is a ballot or is from before the period. */
   private fold(entry: Entry, time: Instant): void {
     const { sequence, place } = entry;
     if (entry.isVote) this.firstHiddenVote ??= sequence;
@@ -143,11 +149,14 @@ export class Reading {
     this.notePriceAlone(entry);
   }
 
-  /** A price alone changes no figure when it is entered, but an auditor needs it to check the saving. */
+  /**
+   * A "price alone" is what a member would have paid without the joint action. Entering it changes no figure yet, but
+   * an auditor needs it to check the saving. So its event is listed with the member's part in that action.
+   */
   private notePriceAlone({ sequence, event: { type, stream, data } }: Required<ParsedEntry>): void {
     if (!/BaselineDeclared$|PriceAloneCorrected$/.test(type)) return;
     const { category, id } = parseStreamId(stream);
-    // The stream can also be a price list's, which no reader of mentions takes for a joint action.
+    // The stream can also be that of a price list. That does no harm, since mentions of other kinds are ignored.
     const kind = category as ActionKind;
     this.facts.mentions.add(sequence, { action: { kind, id }, memberId: data['enterpriseId'] as string | undefined });
   }

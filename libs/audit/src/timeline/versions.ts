@@ -1,3 +1,6 @@
+// Keeps values by the number of the event that they follow from, so that an audit can ask what was known after any
+// event. With values from the events 3 and 9, `at(7)` returns that of event 3.
+
 /** Something that follows from the event with this number. */
 export interface Numbered<Value> {
   readonly sequence: number;

@@ -1,5 +1,9 @@
-// Finds the rows of a bank's list that the book records in parts, such as a transfer of 240 that paid 120 for each of
-// two members. The parts may have been split from the row, or typed by hand.
+// Finds the rows of a bank statement that the association's book records as several entries, such as a transfer of 240
+// that paid 120 for each of two members. These "parts" may have been split from the row on an earlier import, or typed
+// by hand. Finding them keeps the row from being entered twice.
+//
+// Rows and entries are both a `Movement`. `Described` adds the words and numbers of its text, and a `Fit` tests a row
+// against an entry. An entry is "standing" unless officers have taken it back by reversing or rejecting it.
 import { maxBy, memoize, orderBy, sortBy, uniq } from 'es-toolkit';
 import { groupBy, sumMinor } from '@jointly/kernel';
 import {
@@ -23,7 +27,10 @@ const hasWordsOfRow: Fit = (row, entry) =>
 
 const isOfPartyOf: Fit = (row, entry) => isSameParty(row, entry) || namesSameParty(row, entry);
 
-/** Returns 2 for an entry with the row's day and words, up to 1 for a nearby one of its party, and else 0 or less. */
+/**
+ * Rates how likely an entry is to belong to a row. The result is 2 if it has the row's day and words, and up to 1 if it
+ * is of the row's party and of a nearby day. With 0 or less, it does not belong to the row.
+ */
 function measureCloseness(row: Described, entry: Described): number {
   if (hasWordsOfRow(row, entry)) return 2;
   const distance = Math.abs(row.dayNumber - entry.dayNumber);
@@ -43,6 +50,7 @@ const toKeys = ({ day, text, transactionNumbers, partyIds, namedIds = [] }: Desc
   ...namedIds,
 ];
 
+/** Whether the entry has the row's direction, and a smaller amount. */
 const isSmaller = (entry: Movement, row: Movement): boolean =>
   entry.minor / row.minor > 0 && entry.minor / row.minor < 1;
 const isStanding = ({ isTakenBack }: Movement): boolean => !isTakenBack;
@@ -54,8 +62,10 @@ const isPartByItself: Fit = (row, entry) =>
   (hasWordsOfRow(row, entry) && entry.mayBeUnlisted === false);
 
 /**
- * Chooses the entries that add up to the row, with as little as possible taken back. Otherwise it chooses sure parts.
- * @param hasOwnRow whether an entry records another row of its party. It gives that up only to complete this one.
+ * Chooses the entries that add up to the row, with as little as possible taken back. If none do, it chooses those that
+ * are parts by themselves.
+ * @param hasOwnRow whether an entry is paired with another row of its party. It is then chosen only to complete this
+ * row.
  */
 function chooseParts<Entry extends Described>(
   row: Described,
@@ -96,7 +106,10 @@ function candidateFinder<Entry extends Movement>(entries: readonly Entry[], entr
   };
 }
 
-/** Finds the parts of each row that has no entry of its whole amount. They may add up to less than the row. */
+/**
+ * Finds the parts of each row that has no entry of its whole amount. They may add up to less than the row.
+ * @param entryByRow the rows that are paired with an entry of their whole amount already
+ */
 export function findParts<Entry extends Movement>(
   rows: readonly Movement[],
   entries: readonly Entry[],
@@ -126,7 +139,10 @@ export function findParts<Entry extends Movement>(
   return partsByRow;
 }
 
-/** A part that was taken back is to be entered again. If all were reversed later, the row stays recorded, as a whole one does. */
+/**
+ * Leaves out the parts that were taken back, so that they can be entered again. If all were taken back, the row still
+ * counts as recorded, as it would with a single entry. Only mistakes, which never counted, are then left out.
+ */
 function withoutTakenBack<Entry extends Movement>(parts: readonly Entry[]): Entry[] {
   return parts.some(isStanding) ? parts.filter(isStanding) : parts.filter(({ isMistake }) => !isMistake);
 }

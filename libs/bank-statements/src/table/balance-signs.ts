@@ -1,5 +1,8 @@
-// Finds out from the running balance which way the amounts without a sign went. Each stretch between two balances
-// decides its own signs. A "gap" is a stretch that no signs fit, because a row is missing or a figure is wrong.
+// Some bank statements print amounts without a sign. This file finds out from the running balance which way they went:
+// if the balance falls from 100 to 70, the amount 30 went out.
+//
+// A "step" is a row, and a "stretch" is the rows between two balances (`from` and `to`). Each stretch decides its own
+// signs. A "gap" is a stretch that no signs fit, because a row is missing or a figure is wrong.
 import { sumBy } from 'es-toolkit';
 import { listPossibleOrders, splitAtBalances, sumChanges, type Sign, type Step, type Stretch } from './balance';
 
@@ -21,7 +24,10 @@ const countGaps = (stretches: readonly TriedStretch[]): number => stretches.filt
 const listSigns = (stretches: readonly TriedStretch[]) => stretches.flatMap(({ signs = [] }) => signs);
 const collectSteps = (stretches: readonly TriedStretch[]) => new Set(stretches.flatMap(({ steps }) => steps));
 
-/** Finds the missing signs in the order with the fewest gaps. A sign is unsure unless all such orders agree on it. */
+/**
+ * Finds the missing signs. The rows may be listed oldest or newest first, so the order with the fewest gaps is taken.
+ * If several orders are equally good, a sign is unsure unless they all agree on it.
+ */
 export function findSigns(steps: readonly Step[]): FoundSigns {
   const [best = [], ...rivals] = findBestOrders(steps);
   const signs = new Map(listSigns(best));
@@ -55,7 +61,10 @@ function reverseEachDay(steps: readonly Step[]): Step[] {
   return days.flat();
 }
 
-/** Lists the stretches that stand alone among many gaps, or that may be in the wrong place within their day. */
+/**
+ * Lists the stretches whose signs may fit only by chance: those that stand alone among many gaps, and those that may be
+ * in the wrong place within their day.
+ */
 function listChanceFits(stretches: readonly TriedStretch[]): TriedStretch[] {
   const hasMostlyGaps = countGaps(stretches) > stretches.filter(fits).length;
   const isAlone = (index: number) => !fits(stretches[index - 1]) && !fits(stretches[index + 1]);
@@ -66,7 +75,8 @@ function listChanceFits(stretches: readonly TriedStretch[]): TriedStretch[] {
 
 /**
  * Rows that are out of order leave at least two gaps in their day or right after it. A row of such a day may be
- * misplaced if its opposite sign follows from another balance of the day.
+ * misplaced if its opposite sign follows from another balance of the day. For example, 20 between the balances 100 and
+ * 120 seem to have come in. But if the day also has a balance of 140, they may have gone out after that.
  */
 function listMisplaced(ofDay: readonly TriedStretch[], stretches: readonly TriedStretch[]): TriedStretch[] {
   const next = stretches[stretches.findLastIndex((stretch) => stretch === ofDay.at(-1)) + 1];

@@ -1,4 +1,6 @@
-// The person can choose the direction of a row, or of a group of rows. That choice outweighs what the list says.
+// The person who imports a bank statement can say of a row, or of a group of rows, whether the money came in or went
+// out. That `choice` outweighs what the statement says. This file applies it, and finds where the statement contradicts
+// it. The column `side` is one that states the direction in words, such as "CR" and "DR".
 import { without } from 'es-toolkit';
 import { writtenFigure } from '@jointly/tables';
 import type { Direction } from '../list';
@@ -22,7 +24,11 @@ export function lacksDirections(table: BankTable): boolean {
   return figures.length > 0 && !hasTellingColumn && !mayGetOne && !hasSigns;
 }
 
-/** The choice for a group may come from an earlier statement, so a row whose sign contradicts it is in doubt. */
+/**
+ * Gives the payments the directions that were chosen. The choice for a group may be remembered from an earlier
+ * statement, so a row whose written sign contradicts it is marked as doubtful.
+ * @param isSigned whether the statement shows directions by signs, or by separate columns for money in and out
+ */
 export function setChosenSigns(payments: readonly Payment[], isSigned: boolean): void {
   for (const payment of payments) {
     const direction = toDirection(payment.line.choice);

@@ -1,5 +1,10 @@
-// On the pages, each text in the column of directions (a "mark") has a question, such as `DIRECTION:CR`. A known word
-// only proposes its answer. The answer EITHER leaves the direction to the row's sign or balance.
+// Some bank statements give the direction of a payment in a column of its own (`side`), with texts such as "CR" and
+// "DR". Such a text is called a mark. A person who imports on the pages gets one question for each mark, such as
+// `DIRECTION:CR`. If the mark is a known word, its usual meaning is proposed as the answer. The answer EITHER leaves
+// the direction to the row's sign or balance.
+//
+// The `report` holds the questions. `given` returns an answer that was sent, and `ask` lists a question and returns its
+// answer, or else the proposed one. `isUnattended` means that a program imports, and not a person.
 import { Unanswered, type Report } from '@jointly/tables';
 import type { Direction } from '../list';
 import { directions, toDirection } from './choices';
@@ -8,8 +13,10 @@ import { isUnknown, recallMark, surveyMarks, toMark } from './marks';
 import type { BankLine, BankTable } from './meanings';
 import { directionInSide } from './sides';
 
-/** So many marks get a question that has an answer already: more if nothing else shows the directions. */
-const mostAnswered = { besideSigns: 4, alone: 12 };
+/**
+ * The most marks whose question is shown although its answer is proposed. It is lower if the amounts have signs too.
+ */
+const mostProposals = { besideSigns: 4, alone: 12 };
 
 /** Long texts that begin alike share a question, unless their later words name different directions. */
 function toCode(text: string): string {
@@ -27,9 +34,9 @@ export function answerToMark(line: BankLine): string | undefined {
 }
 
 /**
- * Asks about the marks of the payments, and returns the function that reads a cell of the column. A program's list has
- * only the questions that it has answered.
- * @param needsAnswers whether the list can't be read without the column
+ * Asks about the marks of the payments, and returns the function that reads a cell of the column. A program is asked
+ * nothing, but the answers that it sends count.
+ * @param needsAnswers whether the statement can't be read without the column
  */
 export function askAboutEachMark(payments: readonly Payment[], table: BankTable, needsAnswers: boolean) {
   const { report } = table;
@@ -54,7 +61,7 @@ export function askAboutEachMark(payments: readonly Payment[], table: BankTable,
 }
 
 function pickShownMarks(marks: readonly string[], report: Report, needsAnswers: boolean): readonly string[] {
-  const { alone, besideSigns } = mostAnswered;
+  const { alone, besideSigns } = mostProposals;
   if (needsAnswers) return marks.filter((mark, index) => index < alone || isUnknown(mark) || recallMark(mark, report));
   return marks.length <= besideSigns ? marks : marks.filter((mark) => !isUnknown(mark)).slice(0, besideSigns);
 }

@@ -1,10 +1,13 @@
-// Finds out from a payment's status whether the bank has booked it. A known word only proposes the answer.
+// Some bank statements have a column with each payment's status, such as "Completed" or "Pending". This file finds out
+// from it whether the bank has booked a payment. The person who imports gets one question for each text, such as
+// `STATUS:Pending`. If the text is a known word, its usual meaning is proposed as the answer.
 import type { Books } from '../list';
 import { isCompleted, isNotCompleted } from './beside-bookings';
 import type { BankLine } from './meanings';
 
-/** Nothing is asked after so many known or unknown texts, nor about a long one. Such a column holds no statuses. */
+/** The most questions about known texts, and the most about unknown ones. A column with more holds no statuses. */
 const mostStatuses = 6;
+/** A longer text is no status, so nothing is asked about it. */
 const longestStatus = 60;
 
 function readUsualStatus(text: string) {
@@ -12,7 +15,10 @@ function readUsualStatus(text: string) {
   return isCompleted(text) ? 'BOOKED' : undefined;
 }
 
-/** Undefined while the status is unknown. A program is not asked about a known word. */
+/**
+ * Returns BOOKED or NOT_BOOKED, or undefined while that is unknown. A known word gets a question only if a person
+ * previews the import, or has answered it. An unknown word gets one only in a row that has a `day`.
+ */
 export function readStatus(line: BankLine, day: string | undefined, { isPreview }: Books) {
   const { report } = line.table;
   const text = line.text('status');

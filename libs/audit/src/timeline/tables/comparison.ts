@@ -1,4 +1,6 @@
-// The tables that put two days side by side.
+// Builds the tables with which an auditor compares two days: the totals side by side, and what each joint action or
+// member changed of them. The `subject` is a member, a joint action or, if it is empty, the association. `wording` has
+// the figures of the audited file (`timeline`) and the translations (`t`).
 import { indexBy } from '@jointly/kernel';
 import type { Subject } from '../facts';
 import { unavailable } from '../moment';
@@ -78,6 +80,7 @@ function tabulateParts(
 function tabulateMembers(wording: Wording, { days }: Comparison): FigureTable {
   const { t, timeline } = wording;
   const allColumns = listFigureColumns(wording, anyMember);
+  // The saving is a member's first column, and trust the last.
   const columns = [...allColumns.slice(0, 1), ...allColumns.slice(-1)];
   const earlierRows = indexBy(timeline.on(days.before.day).members, 'memberId');
   const rows = timeline.on(days.after.day).members.map((after) => {

@@ -1,4 +1,5 @@
-// The tables of one day, and of the ends of all months.
+// Builds an auditor's tables of savings, participation and trust: for one day, and for the end of each month. `wording`
+// has the figures of the audited file (`timeline`) and the translations (`t`).
 import type { Subject } from '../facts';
 import type { FigureRow } from '../moment';
 import {

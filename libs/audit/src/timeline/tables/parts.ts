@@ -1,4 +1,6 @@
-// The tables of one member or joint action on a day: its totals, and the parts that they consist of.
+// Builds an auditor's tables about one member or joint action (the `subject`) on a day: its totals, and the parts that
+// they consist of. A member has one part for each joint action, and a joint action one for each member. `wording` has
+// the figures of the audited file (`timeline`) and the translations (`t`).
 import { formatMoney } from '@jointly/kernel';
 import type { Subject } from '../facts';
 import { savingTerms, unavailable, type FigureRow } from '../moment';
@@ -30,6 +32,7 @@ function tabulateParts(wording: Wording, figures: DayParts, subject: Subject): F
     title: t(subject.actionId ? 'timeline.table.byMember' : 'timeline.table.byAction'),
     notes: [describeMoment(wording, figures)],
     columns: [t('timeline.name'), ...columns.map(({ label }) => label)],
+    // A part is stated as a change from nothing, so `after` has its figures on this day.
     rows: figures.parts.map(({ after, entries }) => ({
       subject: toPart(after, subject),
       entries,
@@ -38,7 +41,10 @@ function tabulateParts(wording: Wording, figures: DayParts, subject: Subject): F
   };
 }
 
-/** Shows the subtraction behind each saving. Terms that are zero everywhere are left out. */
+/**
+ * Shows the terms from which each saving follows, such as a cost alone of 120 and a cost together of 100. Terms that
+ * are zero everywhere are left out.
+ */
 function tabulateSavings(wording: Wording, figures: DayParts, subject: Subject): FigureTable[] {
   const { t, outline } = wording;
   const parts = figures.parts.flatMap(({ after }) => toSaving(after) ?? []);

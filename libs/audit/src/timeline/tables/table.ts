@@ -1,4 +1,5 @@
-// The tables that the verifier and the command line show, and the words and cells that all of them share.
+// The offline verifier and the command line show an auditor the same tables of savings, participation and trust. This
+// file has the shape of such a table, and the columns, cells and notes that all of them share.
 import { Decimal, formatMoney, orThrow } from '@jointly/kernel';
 import type { Key, Values } from '@jointly/languages';
 import type { SheetCell } from '@jointly/tables';
@@ -7,7 +8,7 @@ import { unavailable, type FigureRow } from '../moment';
 import type { Dated, Outline, Timeline } from '../timeline';
 
 export interface FigureTableRow {
-  /** As `writeCsvRow` takes them. A text can be a user's. */
+  /** As `writeCsvRow` takes them. A text may have been typed by a user, so it must be escaped. */
   readonly cells: readonly SheetCell[];
   /** The member or joint action that the row is about. */
   readonly subject?: Subject;
@@ -25,6 +26,7 @@ export interface FigureTable {
   readonly rows: readonly FigureTableRow[];
 }
 
+/** What is needed to write a table: the figures of the audited file, what that file covers, and the translations. */
 export interface Wording {
   readonly timeline: Timeline;
   readonly outline: Outline;
@@ -86,6 +88,7 @@ export const listPartColumns = (wording: Wording) => listFigureColumns(wording, 
 export const toPart = ({ memberId, actionId }: Subject, whole: Subject): Subject =>
   whole.actionId ? { memberId } : { actionId };
 
+/** A ratio such as "15 of 16 kept" is `{ k: 15, n: 16 }`. */
 const countHits = ({ k }: { readonly k: number }): number => k;
 const countAll = ({ n }: { readonly n: number }): number => n;
 

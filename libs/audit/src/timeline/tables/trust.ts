@@ -1,4 +1,6 @@
-// The tables that explain a member's trust commitment by commitment.
+// Builds the tables that explain a member's trust (its reliability) to an auditor, commitment by commitment. Each
+// commitment, such as a bill to pay, has a weight for being kept and one for being broken. Their sums r and s give the
+// reliability. `wording` has the figures of the audited file (`timeline`) and the translations (`t`).
 import { sortBy } from 'es-toolkit';
 import { calculateEffect, type TrustExplanation, type WeighedCommitment } from '@jointly/indicators';
 import { Decimal, formatMoney, lastLocalDay, localDay } from '@jointly/kernel';
@@ -32,6 +34,10 @@ export function tabulateTrust(wording: Wording, day: string, memberId: string): 
   };
 }
 
+/**
+ * Lists the commitments that changed between two days, the most harmful first. One further row has all others, whose
+ * weights only faded.
+ */
 export function tabulateTrustDifference(
   wording: Wording,
   days: BeforeAndAfter<Dated>,
@@ -45,8 +51,8 @@ export function tabulateTrustDifference(
   const total = subtractWeights(after, before);
   const ofOthers = commitments.map(calculateChange).reduce(subtractWeights, total);
   const toChangeCells = (change: Weights) => [toEffectCell(difference, change), ...toWeightCells(change)];
-  const harmOf = (changed: ChangedCommitment) => calculateEffect(before, after, calculateChange(changed));
-  const rows = sortBy(commitments, [harmOf]).map((changed) => ({
+  const effectOf = (changed: ChangedCommitment) => calculateEffect(before, after, calculateChange(changed));
+  const rows = sortBy(commitments, [effectOf]).map((changed) => ({
     entries: changed.entries,
     cells: [
       ...listCommitmentCells(wording, changed.after),
@@ -123,7 +129,9 @@ const padLabel = (label: string, columns: readonly string[]): SheetCell[] => [
 
 const toWeightCells = ({ keptWeight, brokenWeight }: Weights) => [{ amount: keptWeight }, { amount: brokenWeight }];
 
-/** In percentage points. There is none unless a reliability is shown on both days. */
+/**
+ * How far a change of weights moved the reliability, in percentage points. Empty unless both days have a reliability.
+ */
 const toEffectCell = ({ before, after }: TrustDifference, change: Weights): SheetCell =>
   before.expected && after.expected
     ? { amount: new Decimal(calculateEffect(before, after, change)).times(100).toDecimalPlaces(2).toFixed(2) }
