@@ -1,4 +1,8 @@
-// Finds the bills that a payment names, by their ids or by the payment references in its text.
+// Finds the bills that an incoming payment is meant for. The person who enters it can choose bills by their ids. The
+// payment's text can also have payment references, which are numbers that identify a bill.
+//
+// A bill is an item of the kind OBLIGATION with `minor` above zero. `left` is the part that was not reversed, and
+// `lost` the part that was written off. A "debt" is a first bill with all bills that replace or raise it.
 import { uniq } from 'es-toolkit';
 import { findPaymentReferences } from '@jointly/kernel';
 import { makePaymentReference } from '../rules/payment-reference';
@@ -14,7 +18,8 @@ type Naming = Pick<PaymentInput, 'direction' | 'advanceFor' | 'payer' | 'obligat
 
 /**
  * Lists the chosen bills, and then the written-off debts whose references the payment has. If nobody chose a bill for a
- * member's payment, the references of its other undisputed bills count too.
+ * member's payment, the references of its other undisputed bills count too. References don't count for an advance, nor
+ * if another `payer` paid for the party.
  */
 export function listPaidBills(state: AccountState, payment: Naming & { readonly reference: string }): string[] {
   const { direction, advanceFor, payer, obligationId, furtherObligationIds = [] } = payment;
@@ -24,8 +29,9 @@ export function listPaidBills(state: AccountState, payment: Naming & { readonly 
     return chosenIds;
   const takesAnyBill = chosenIds.length === 0 && state.whose.party.kind === 'MEMBER';
   const isPayable = (item: Item) => item.kind === 'OBLIGATION' && !item.undoes && !isOnHold(state.items, item);
+  const countsByReference = (bill: Item) => bill.lost > 0 || (takesAnyBill && bill.left > 0 && isPayable(bill));
   const referredIds = allItems(state.items)
-    .filter((item) => item.minor > 0 && (item.lost > 0 || (takesAnyBill && item.left > 0 && isPayable(item))))
+    .filter((item) => item.minor > 0 && countsByReference(item))
     .map((bill) => billsOfDebt(state.items, bill).map(({ itemId }) => itemId))
     .filter((billIds) => !billIds.some((id) => chosenIds.includes(id)))
     .flatMap((billIds) => billIds.find((id) => references.includes(makePaymentReference(id))) ?? []);

@@ -1,4 +1,5 @@
 // Tries a member's payments on a copy of its account, so that people see what they will do before they are approved.
+// For example, a payment of 150 may settle a bill of 100, recover 30 that were written off, and leave a credit of 20.
 import { sortBy, sumBy, uniq } from 'es-toolkit';
 import { ifSet, money, systemActor, type Instant, type Money } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -20,7 +21,10 @@ export interface PaymentEffect {
   readonly recovered: Money;
   /** By how much the member's credit rises. */
   readonly credit: Money;
-  /** The part of `credit` that is other money, which had settled these bills after the payment's day. */
+  /**
+   * The part of `credit` that comes from other credits. They had settled these bills after the payment's day, and
+   * become free because the payment takes their place.
+   */
   readonly freed: Money;
 }
 
@@ -49,6 +53,7 @@ export class PaymentTrial {
   ) {
     const entries = [...account.entered.values()].filter((entry) => isMembersPayment(account, entry));
     for (const entry of sortBy(entries, ['paidAt', 'itemId'])) {
+      // A correction can't be approved any more if the payment that it replaces can no longer be reversed.
       const isOutdated = entry.replaces && !entry.movedFrom && reversalRefusal(this.account, entry.replaces);
       if (!isOutdated && !this.isFull) this.waiting.set(entry.itemId, this.post(entry));
     }
@@ -63,6 +68,7 @@ export class PaymentTrial {
     return listDebtsOnDay(this.account, paidAt, this.now);
   }
 
+  /** Tries one more payment, after all that were tried before. */
   add({ minor, paidAt, reference, billIds }: NewPayment): PaymentEffect {
     const { items, entered, currency } = this.account;
     const [obligationId, ...furtherObligationIds] = billIds;

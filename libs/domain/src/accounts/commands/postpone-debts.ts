@@ -36,7 +36,10 @@ function listInterruptedDebts(account: OpenAccount, { closedAt, reopenedAt }: In
   });
 }
 
-/** Lists the overdue debts that are wholly written off. They may still be paid, and their delay is then counted. */
+/**
+ * Lists the overdue debts that are wholly written off. They may still be paid, and their delay is then counted. Unlike
+ * interrupted debts, they have nothing open and never get a new due date. They are listed only to note the closed days.
+ */
 function listLostDebts({ items }: OpenAccount, { closedAt }: Input, timeZone: string) {
   return itemsWithLoss(items).flatMap((debt) => {
     const { itemId, action, minor, open, lost } = debt;

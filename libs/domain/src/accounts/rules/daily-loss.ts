@@ -1,18 +1,20 @@
 // On each accounting day, the loss on some bills is the smaller of what is written off by then and what is unpaid by
 // then. This file calculates that from the dates of the items, whatever the order in which they were entered.
+//
+// Example: a bill of 100 is written off on 10 January, and 40 are paid on 5 February. The loss is 0 until 9 January,
+// 100 from then on, and 60 from 5 February. A "match" says how much of a bill a credit settles, and `by` names the
+// posting that made it. An item's `changed` lists what its posting did to earlier matches.
 import { groupBy, sumBy, uniq } from 'es-toolkit';
 import { latest, sumMinor, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
-import { findOriginalItemId, type Item, type Match, type OpenAccount } from '../state/account';
+import { findOriginalItemId, type Item, type OpenAccount } from '../state/account';
 import { getMatches } from '../state/balances';
 import { allItems, requireItemDate, type LossChange } from '../state/items';
 import { isLossItem } from '../state/losses';
+import { isSameMatch } from './draft';
 
 export const sumUntil = (changes: readonly LossChange[], date: Instant): number =>
   sumMinor(changes.filter(({ at }) => at <= date));
-
-const isSameMatch = (first: Match, second: Match): boolean =>
-  first.debit === second.debit && first.credit === second.credit && first.by === second.by;
 
 export class DailyLoss {
   /** The days on which it can change. */
@@ -58,6 +60,7 @@ export class DailyLoss {
           .filter((change) => isSameMatch(change, match))
           .map(({ minor }) => ({ at: findStart(item), minor: -minor })),
       );
+      // The match has its present amount. Without the later changes, that gives the amount with which it began.
       return [{ at: findStart(items.get(match.by) ?? credit), minor: -match.minor - sumMinor(changes) }, ...changes];
     });
   }

@@ -68,5 +68,5 @@ export class Draft {
   }
 }
 
-const isSameMatch = (first: Match, second: Match): boolean =>
+export const isSameMatch = (first: Match, second: Match): boolean =>
   first.debit === second.debit && first.credit === second.credit && first.by === second.by;

@@ -1,6 +1,11 @@
 // A member's payment can be approved weeks after it was made. Meanwhile its bill may have been settled by a "later
 // credit": a set-off with money that the book owed the member, a later payment, or a write-off. This file says what a
-// debt would have open without these, and lets them make room. A match says how much of a debt a credit has settled.
+// debt would have open without these, and lets them make room.
+//
+// Example: a bill of 100 is paid on 3 March, and a refund of 30 is set off against it on 10 March. When the payment is
+// approved on 20 March, it settles all 100, and the refund is free again.
+//
+// A match says how much of a debt (`debit`) a `credit` has settled, and `by` names the posting that made it.
 import { sumBy, uniq } from 'es-toolkit';
 import { sumMinor, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';

@@ -1,6 +1,8 @@
-// A posting has only one date, but an entry that is dated back can change a loss on other days too. Further events then
-// move a part of the loss between such a day and that of the write-off, until each day has its `DailyLoss`. For example:
-// - A payment of 28 December is entered after its bill was written off on 10 January. Neither year has a loss or a gain.
+// Keeps the loss from a write-off in the right accounting period. A posting has only one date, but one that is dated
+// back can change the loss on other days too. `ItemRedated` events then move a part of the loss between such a day and
+// that of the write-off, until the books show on each day what `DailyLoss` calculates for it. For example:
+// - A payment of 28 December is entered after its bill was written off on 10 January. Without a move, the old year
+//   would show a gain and the new year a loss. With it, neither has one.
 // - A write-off of December is withdrawn with its own date, after a payment of January. Again, neither year has one.
 import { clamp, union, uniq } from 'es-toolkit';
 import { earliest, sumMinor, type Instant } from '@jointly/kernel';
@@ -61,7 +63,10 @@ function collectGroup(account: OpenAccount, writeOffId: string) {
   return { writeOffs: [...writeOffs], bills: [...bills] };
 }
 
-/** @param postedFrom the earliest date of the command's postings, from which they have changed what was open */
+/**
+ * Returns the events that correct the dates of the loss in this write-off's group.
+ * @param postedFrom the earliest date of the command's postings, from which they have changed what was open
+ */
 function correctLoss(account: OpenAccount, writeOffId: string, postedFrom: Instant): LossEvent[] {
   const { writeOffs, bills } = collectGroup(account, writeOffId);
   const bill = bills.at(-1);
@@ -76,7 +81,10 @@ function correctLoss(account: OpenAccount, writeOffId: string, postedFrom: Insta
   });
 }
 
-/** Lists by how much the books change the loss too far on each date. These amounts add up to zero. */
+/**
+ * Lists for each date how much more the books add to the loss than they should. These amounts add up to zero. For a
+ * bill of 100 in the first example above, they are −100 on 28 December and 100 on 10 January.
+ */
 function listMoves(booked: readonly LossChange[], dailyLoss: DailyLoss): LossChange[] {
   const dates = union(
     dailyLoss.dates,
@@ -91,7 +99,7 @@ function listMoves(booked: readonly LossChange[], dailyLoss: DailyLoss): LossCha
   return dates.map((at, index) => ({ at, minor: (excesses[index] ?? 0) - (excesses[index - 1] ?? 0) }));
 }
 
-/** Moves a change of the loss from its date to that of the write-off. */
+/** Moves a change of the loss: one event takes it OFF its date, and one puts it ON that of the write-off. */
 function redate(
   account: OpenAccount,
   writeOff: Item,

@@ -1,4 +1,8 @@
-// Reads from a draft of an account what its items were matched with before, and what their postings changed of that.
+// Looks into the history of an account's matches, so that a bill that is issued again can be settled as it was before.
+//
+// A match says how much of a `debit`, such as a bill, a `credit` settles, such as a payment or a write-off. `by` names
+// the posting that made it, and an item's `changed` lists what its posting did to earlier matches. A write-off is
+// "recovered" as far as money takes its place. A `Draft` is the working copy of an account during a posting.
 import { uniq } from 'es-toolkit';
 import { sumMinor } from '@jointly/kernel';
 import type { Item } from '../state/account';
@@ -15,7 +19,10 @@ export const listCounterparts = (draft: Draft, items: readonly Item[]): Item[] =
 /** What an item's posting changed of matches. For the item that is being posted, these are the changes so far. */
 export const listChanges = (draft: Draft, { itemId, changed }: Item) => (itemId === draft.by ? draft.changes : changed);
 
-/** How much of a write-off later payments of these bills have replaced. That much of its approval is used up. */
+/**
+ * How much of a write-off later payments of these bills have replaced. If 100 were written off and 40 then paid, that
+ * is 40. This much may not be written off again without a new approval.
+ */
 export function sumRecovered(draft: Draft, { itemId }: Item, bills: readonly Item[]): number {
   const changes = listCounterparts(draft, bills)
     .filter(({ kind, left }) => kind === 'PAYMENT' && left > 0)
@@ -24,8 +31,9 @@ export function sumRecovered(draft: Draft, { itemId }: Item, bills: readonly Ite
 }
 
 /**
- * A correction can move a credit from the amount that it takes off a debt to a part that was written off. If that amount
- * is billed again, this frees up to `limit` of the credit, and the write-off covers its part again.
+ * When a correction lowers a debt, the credit that it frees can take the place of a write-off on another part of the
+ * debt. If the lowered amount is billed again, this frees up to `limit` of that credit, so that the write-off can cover
+ * its part again.
  */
 export function undoRecovery(draft: Draft, creditId: string, correction: Item, limit: number): void {
   const recoveries = correction.changed.filter(

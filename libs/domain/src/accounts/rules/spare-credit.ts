@@ -1,12 +1,17 @@
+// Says how much of a credit on an account, such as a payment, may still settle bills. A refund that waits for approval
+// reserves an amount of all credits together. If credits of 60 and 40 are open and a refund of 70 waits, only 30 of
+// either are spare.
 import { clamp, sumBy } from 'es-toolkit';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { Item, OpenAccount } from '../state/account';
 import { freeCredit, reservedCredit } from '../state/balances';
 
 /**
- * The open part of a credit, unless a refund has reserved it. A refund reserves an amount of all credits together.
- * @param correction what freed the credit. A refund that lacked credit before it was not meant to pay this one out.
- * @param claimed what other credits are about to pay, which is then no longer there for the refund
+ * Returns the open part of a credit, as far as no refund has reserved it. What another `payer` paid for the party is
+ * counted apart from the party's own money.
+ * @param correction the item that freed the credit. If refunds already lacked credit before it, they were not meant to
+ * pay this one out, and reserve that much less.
+ * @param claimed what each credit is about to settle, by its id. That is then no longer there for the refund.
  */
 export function spareAmount(
   account: OpenAccount,

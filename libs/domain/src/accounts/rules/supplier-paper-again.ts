@@ -1,10 +1,11 @@
-// A supplier's invoice or credit note that is voided frees what had settled it, and that then settles other items. If
-// the paper is entered again, it gets those amounts back. Example: invoice A is paid and voided, so its payment goes to
-// invoice B. Once A is entered again, A is paid and B is open, as before. B only borrowed that payment, so B has no
-// claim on it against A, even if B is voided and entered again too.
+// A "paper" is here a supplier's invoice or credit note. Voiding one frees what had settled it, and that then settles
+// other items. If the paper is entered again, it gets those amounts back. Example: invoice A is paid and voided, so its
+// payment goes to invoice B. Once A is entered again, A is paid and B is open, as before. B only borrowed that payment,
+// so B has no claim on it against A, even if B is voided and entered again too.
 //
-// An item's `changed` lists what its posting did to earlier matches, and `nth` is its place in the order of posting.
-// A match is made `by` a posting.
+// A match says how much of one item another settles, and `by` names the posting that made it. An item's `changed` lists
+// what its posting did to earlier matches, and `nth` is its place in the order of posting. A voiding `undoes` its
+// paper.
 import { partition } from 'es-toolkit';
 import type { Item, Items, Match } from '../state/account';
 import { billsOfDebt, findDebtId } from '../state/debts';
@@ -73,7 +74,13 @@ function listFreed(items: Items, voiding: Item): Freed[] {
   });
 }
 
-/** Matches a freed amount with the paper. If need be, it is taken from the papers and write-offs that have had it since. */
+/**
+ * Matches a freed amount with the paper. If need be, it is taken from the papers and write-offs that have had it since.
+ *
+ * `regainCredit` in taken-back.ts does the like for a bill, with other rules. It only moves credits, and leaves them
+ * with a member's bill that fell due meanwhile. Here the freed item can have either direction, and only a payment or a
+ * paper with a better claim keeps it.
+ */
 function regain(draft: Draft, paperId: string, { freedId, minor, voiding, wasBorrowed }: Freed): void {
   const { items } = draft.account;
   const needed = Math.min(minor, draft.item(paperId).open);

@@ -228,7 +228,10 @@ interface CreditToRegain {
   readonly correction: Item;
 }
 
-/** Settles up to `minor` of a bill with a credit that a correction had freed. */
+/**
+ * Settles up to `minor` of a bill with a credit that a correction had freed. Suppliers' invoices and credit notes have
+ * `regain` in supplier-paper-again.ts, where due dates don't matter and the freed item can have either direction.
+ */
 function regainCredit(draft: Draft, { billId, credit, correction }: CreditToRegain, minor: number, now: Instant): void {
   // If a record's day is corrected, its outlay is reversed and posted again under another id.
   const isReposted = draft.item(credit).left === 0 && isShareOfOutlay(draft.item(billId), draft.item(credit));

@@ -1,7 +1,9 @@
 // A campaign's contributions, grants and costs count on its last day, and are advances until then. Members who are
 // billed 900 in December for January's fair owe that from December, but it is January's income.
-// Bills keep their dates. A transfer on the same day moves the amount to the account `action`, which is in the balance
-// sheet, and the campaign's end moves it back. Campaigns that a release up to 0.7 opened hold nothing.
+//
+// Bills keep their dates. To "hold" an amount, a transfer on the bill's day moves it to the account `action`, which is
+// in the balance sheet. The campaign's end "releases" it by moving it back. Campaigns that a release of Jointly up to
+// 0.7 opened hold nothing.
 import { pick } from 'es-toolkit';
 import { money, negateMoney, type Instant, type Money, type RecordedEvent } from '@jointly/kernel';
 import type { Reaction } from '../../framework/process-manager';
@@ -20,6 +22,7 @@ export interface HeldAmount {
   /** What the transfer's id is made from, such as the id of the bill. */
   readonly id: string;
   readonly action: Action;
+  /** Where the amount counts once it is released. Contributions of members are `capital`. */
   readonly against: 'capital' | 'grant' | 'cost';
   /** Above zero for income, and below zero for a cost. */
   readonly amount: Money;
@@ -36,8 +39,9 @@ export const postRelease = ({ id, ...held }: HeldAmount, datedAt: Instant): Reac
   postTransfer({ ...held, itemId: releaseId(id), to: 'action', datedAt });
 
 /**
- * An account dates no refund before its bill or a write-off. If that puts it after the campaign's last day
- * (`earnedAt`), the change of income is held on the day of the posting, and is released on the last day.
+ * An account never dates a refund before its bill or a write-off, so the refund may be posted after the campaign's last
+ * day (`earnedAt`). Its change of income must still count on that last day. So it is held on the day of the posting,
+ * and released on the last day.
  */
 export function moveIncomeToItsDay(event: RecordedEvent): Reaction[] {
   if (event.type !== 'ItemPosted' && event.type !== 'ItemRedated') return [];

@@ -1,4 +1,6 @@
-// A write-off remembers on which accounting dates the books changed its loss. `rules/loss-dates.ts` reads that.
+// Keeps `losses`, in which a write-off remembers on which accounting dates the books changed its loss. If 100 are
+// written off on 10 January and 40 are paid on 5 February, it has 100 on the first date and −40 on the second.
+// `rules/loss-dates.ts` reads this to find losses that are booked on the wrong day.
 import type { Instant } from '@jointly/kernel';
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
 import type { AccountEvent } from '../events';
@@ -16,6 +18,7 @@ function listChanges(items: Items, { type, data }: LossEvent, at: Instant): [str
     return data.matches.flatMap(({ debit, credit, minor }) =>
       [debit, credit].filter((id) => isLossItem(items.get(id))).map((id): [string, LossChange] => [id, { at, minor }]),
     );
+  // An `ItemRedated` moves a change of the loss from the date `openChange.from` to its own date.
   const { itemId, openChange } = data;
   if (!openChange || !isLossItem(items.get(itemId))) return [];
   return [

@@ -13,8 +13,8 @@ import { itemsOfAction } from './items';
 import { isShareOfOutlay } from './records';
 
 /**
- * Calculates how much of a member's share in a record is unpaid or written off on the bills that take its outlay back.
- * Such a bill can also claim a refund back, which is no part of the share.
+ * Calculates how much of a member's share in a recorded action is unpaid (`open`) or written off (`lost`) on the bills
+ * that take its outlay back. Such a bill can also claim a refund back, which is no part of the share.
  * @returns undefined if there is no such bill
  */
 export function findReopenedShare(account: OpenAccount, record: Action): Pick<Item, 'open' | 'lost'> | undefined {

@@ -1,8 +1,9 @@
-// Keeps `shown`, the history of what a member was asked to pay of each bill. Lateness is judged by it, since a wrong
-// entry must not make a member late.
+// Keeps `shown`, the history of what a member's account showed as open of each bill. Lateness is judged by it, since an
+// officer's wrong entry must not make a member late.
 //
-// A payment that the bank returns hid nothing from its member. So it is taken out of that history: a bill of 100 that
-// looked paid from 5 March until the payment bounced on 10 May then counts as open all that time.
+// A payment that the bank returns is different, since the member knew that it had not paid. So it is taken out of that
+// history: a bill of 100 that looked paid from 5 March until the payment bounced on 10 May then counts as open all that
+// time. A payment's "difference" is a small unpaid rest that was let go with it.
 import { sumBy, uniq } from 'es-toolkit';
 import { sumMinor, type Instant } from '@jointly/kernel';
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
@@ -13,7 +14,7 @@ import { listShownAsWhole } from './continued-bills';
 import { differenceId, paymentOfDifference, replacedReversalId } from './item-ids';
 import type { Item, Shown } from './items';
 
-/** Says how much of a bill each payment settles whose match with it an event has changed. */
+/** For each payment whose part in this bill an event has changed, says how much of the bill it settles now. */
 function sumChangedPayments(account: OpenAccount, bill: Item, { matches }: Effects): Record<string, number> {
   const changes = matches.filter(({ debit }) => debit === bill.itemId);
   const creditIds = uniq(changes.map(({ credit }) => paymentOfDifference(credit) ?? credit));
@@ -39,6 +40,7 @@ export function withShownBills(
   at: Instant,
 ): OpenAccount {
   const { itemId: postedId = '' } = effects;
+  // If the posted item corrects a payment, this is the id of that wrong payment.
   const wrongId = account.items.get(replacedReversalId(postedId))?.undoes;
   let { items } = account;
   for (const { itemId, open, dueAt } of effects.standing) {
