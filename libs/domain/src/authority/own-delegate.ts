@@ -3,7 +3,10 @@ import { refusal } from '../framework/refusals';
 import { actsFor } from '../party-states/enterprise/state';
 import { enterpriseRefusal, type MemberLookups } from './parties';
 
-/** For what binds the member to nothing, so that any of its delegates may do it, whatever the mandate. */
+/**
+ * Allows a command to anybody who acts for the enterprise, whatever their mandate covers. It is meant for commands that
+ * bind the member to nothing, such as dismissing a reminder.
+ */
 export const isOwnDelegate: Policy<unknown, unknown, MemberLookups> = ({ actor, now }, _state, { enterprise }) =>
   actsFor(enterprise.state, actor, now)
     ? enterpriseRefusal(enterprise.state)

@@ -27,8 +27,8 @@ export const calculateNetHire = ({ amount, tax }: Pick<HireBill, 'amount' | 'tax
   amount.minor - (tax?.minor ?? 0);
 
 /**
- * The fee is rounded down. A corrected bill keeps the rate of the earlier one. If 100 gave the owner 90, 110 gives it
- * 99, also after the fee has changed.
+ * Returns the price less the association's fee, which is rounded down. A corrected bill keeps the share of the
+ * `earlier` one. If 100 gave the owner 90, 110 gives it 99, even if the fee has changed since.
  */
 function calculateOwnersPart(price: number, fee: string, earlier: HireBill | undefined): number {
   const calculateFee = (minor: number) => Decimal.mul(minor, fee).trunc();
@@ -39,7 +39,7 @@ function calculateOwnersPart(price: number, fee: string, earlier: HireBill | und
   return price - kept.toNumber();
 }
 
-/** Only what the association supplies has a rate. A bill without tax is one line, whoever earns it. */
+/** Only what the association supplies has a rate of tax. A bill without tax is one line, whoever earns it. */
 function listLines(price: number, ownersPart: number, taxRate: string | undefined): BilledLine[] {
   if (ownersPart === 0 || !taxRate) return [{ kind: 'OTHER', minor: price, ...ifSet({ taxRate }) }];
   return [

@@ -1,9 +1,12 @@
-// A release can narrow who may do what. An audit must still accept what the server of an earlier release allowed, so
-// each server notes the version of its rules in its events, and a narrowed rule asks which version applies.
-// - Version 7 looks for interests on agreements, in enclosed costs and among a sale's sellers.
-// - Version 8 also looks for them in who paid for a party, in the other account of a payment, and in a run's first cost.
-//   And if an approval changes bills, those bills must show that the members share its gain. The end of a
-//   campaign no longer waits if it gives a small rest back.
+// A release can change who may do what. An audit must still accept what the server of an earlier release allowed, so
+// each server notes the version of its rules in its events, and a changed rule asks which version applies.
+//
+// The changes concern officers who have an interest in a supplier, a buyer or a member, and so may not decide alone.
+// - Version 7 also counts an interest that is stated on a supply agreement, one in the supplier of a cost that a
+//   command encloses, and one in a member that sold to a buyer whose bill is written off.
+// - Version 8 also counts an interest in whoever paid for a party, in the party on a payment's other account, and in
+//   the supplier of a machine's run whose cost still waits for approval. If an approval changes bills, those bills must
+//   show that the members share its gain. The end of a campaign needs no approval if it gives a small rest back.
 import type { Command } from '@jointly/kernel';
 
 /** A server adds this to `metadata.lookups` of its events, so that an audit can hold it to these rules. */

@@ -1,4 +1,4 @@
-// A member can take a reminder off its Home: an invitation that it does not want to answer, or goods that it has
+// A member can take a reminder off its home page: an invitation that it does not want to answer, or goods that it has
 // collected. That changes nothing in the joint action, so the member can still take part.
 import { Type } from '@sinclair/typebox';
 import { without } from 'es-toolkit';
@@ -20,11 +20,11 @@ const events = {
 type DismissalEvent = EventOf<typeof events>;
 
 export interface Dismissals {
-  /** The latest comes last. */
+  /** The ids of what the dismissed reminders are about. The latest comes last. */
   readonly subjectIds: readonly string[];
 }
 
-/** Older ones are about joint actions that are long over. */
+/** Only this many dismissals are kept. Older ones are about joint actions that are long over. */
 const mostKept = 100;
 
 const fields = {

@@ -1,5 +1,5 @@
-// Mediators can lower a prepayment before the supplier's invoice has come, so their credit note has to assume a rate of
-// tax. If the member's bill then has other rates, that note is cancelled and issued again.
+// Mediators of a dispute can lower a member's prepayment before the supplier's invoice has come, so their credit note
+// has to assume a rate of tax. If the member's bill then has other rates, that note is cancelled and issued again.
 //
 // Example: 200 are taken off at an assumed 7 %, which is 13.08 of tax. The bill has 15 %, so the new note states 26.09.
 import type { Static } from '@sinclair/typebox';
@@ -10,6 +10,10 @@ import { isPrepayment } from '../accounts/state/item-ids';
 import { buildDecisionContent, type GrossAmounts } from './decision-lines';
 import type { DecisionInvoiced } from './events';
 
+/**
+ * A credit note or an invoice for a decision of mediators. `itemId` is its item on the member's account, and `undoes`
+ * the item that it changes.
+ */
 type DecisionDocument = Static<typeof DecisionInvoiced.schema>;
 
 /** `total` is what is left of the reduction. */
@@ -46,6 +50,7 @@ export function nameTaxTransfer({ itemId, memberInvoice }: DecisionDocument): st
 const listTaxes = (total: Money, rates: GrossAmounts) =>
   buildDecisionContent(total, rates).taxes.map(({ rate, tax }) => [Number(rate), tax]);
 
+/** The amounts at each rate of tax: as the credit note assumed them, and as the member's bill has them. */
 interface Rates {
   readonly assumed: GrossAmounts;
   readonly billed: GrossAmounts;

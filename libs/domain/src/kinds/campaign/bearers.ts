@@ -1,4 +1,8 @@
-// Tells whoever approves a campaign's end, a cost above its budget or a change of a grant who then bears its costs.
+// Calculates who would bear a campaign's costs if a waiting change were approved, so that the approver sees it. The
+// change is the campaign's end, a cost above its budget, or a change of a grant.
+//
+// Example: a fair costs 1,000. Members contributed 600 and a grantor gave 300, so the association bears the other 100.
+// A "funding" is one call for such contributions and grants.
 import { pickBy, sum, sumBy } from 'es-toolkit';
 import { money, type JsonObject } from '@jointly/kernel';
 import type { PoolTotalsState } from '../../accounts/pool';
@@ -18,7 +22,11 @@ interface CampaignMoney {
   readonly pool: PoolTotalsState;
 }
 
-/** Divides what was spent among members, grantors and the book. Amounts of zero are left out. */
+/**
+ * Divides what was spent among members, grantors, and the association or consortium that keeps the campaign's book.
+ * `lostBesideCosts` is the part of the spending that is no recorded cost, such as a lost advance. Amounts of zero are
+ * left out.
+ */
 function divideCosts(campaign: Campaign, fundings: readonly Funding[], spentMinor: number) {
   const toMoney = (minor: number) => money(minor, campaign.currency);
   const spent = toMoney(spentMinor);

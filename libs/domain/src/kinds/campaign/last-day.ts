@@ -1,4 +1,9 @@
-// The day on which a campaign counts in the books and the results. `held-amounts.ts` explains what "held" means.
+// A campaign counts in the books and the results on its last day (`tradedAt`), such as the day of its fair. Until then
+// its costs are "held", which means that the books show them as advances. The campaign's end "releases" them, and they
+// become costs of that day. Campaigns that were opened up to version 0.7 lack `holdsAmounts`, and hold nothing.
+//
+// This file finds that day, and the fields of events that hold, release or move costs. `ended.reason` is set if the
+// campaign was cancelled. `incurredAt` is set for a cost that states a day of its own.
 import { earliest, ifSet, latest, money, sumAmounts, type Instant } from '@jointly/kernel';
 import { moveReleases } from '../../accounts/settlement/held-amounts';
 import { moveDays } from '../../accounts/settlement/moved-days';
@@ -8,13 +13,14 @@ import type { FairTerms } from './events';
 import type { Campaign, CampaignCost } from './state';
 
 /**
- * The day of an end that states none. That is the day of the earlier end, or else of a past fair, or else today. A fair
- * that was called off by mistake and is restored did not take place on the day of that mistake.
+ * Returns the last day if the command that ends the campaign states none. That is the day of the earlier end, or else
+ * of a past fair, or else today. But a fair that was called off by mistake and is restored did not take place on the
+ * day of that mistake.
  */
 export function findUsualDay({ fair, ended, holdsAmounts }: Campaign, now: Instant, isCancellation: boolean): TradeDay {
   const usualDay = earliest(now, fair?.heldAt ?? now);
-  const wasNeverHeld = ended?.reason !== undefined && ended.enterpriseIds.length === 0;
-  if (holdsAmounts && wasNeverHeld && !isCancellation)
+  const neverTookPlace = ended?.reason !== undefined && ended.enterpriseIds.length === 0;
+  if (holdsAmounts && neverTookPlace && !isCancellation)
     return { tradedAt: latest(usualDay, ended.tradedAt ?? usualDay) };
   return dateTrade([usualDay], ended);
 }

@@ -1,4 +1,7 @@
-// The terms of a sale may let members keep advances above what they earned. This file says who bears them.
+// In a joint sale, members can get advances before the buyer has paid. The terms may let them keep an advance above
+// what they earn in the end. This file says who bears that: a member that got 500 and earned 450 keeps 50, which fall
+// on the buyer, the association's free reserve, or the association as a loss. A "sharing" divides the proceeds among
+// members.
 import { sumBy } from 'es-toolkit';
 import { money } from '@jointly/kernel';
 import { isComplete } from './phase';
@@ -13,8 +16,9 @@ function totalKeptAdvances(sale: Sale): number {
 }
 
 /**
- * A further amount falls on the buyer or the free reserve, if they paid the advances. What they don't cover is the
- * association's loss. What members no longer keep first lowers the loss, and then goes back to the reserve.
+ * Divides a change of what members keep. A rise falls on the buyer or the free reserve, if they paid the advances, and
+ * what they don't cover is the association's loss. A fall first lowers that loss (`lost`), and then goes back to the
+ * reserve or the buyer.
  */
 function divideChange({ currency, terms, lost }: Sale, changeMinor: number, freeReserve: number) {
   const fromBuyer = terms.advancesFrom === 'BUYER' ? changeMinor : 0;

@@ -1,5 +1,6 @@
-// A debt between members that its creditor gave up counts in the results like a bill that was written off. Only the
-// creditor bears the loss, and not the association. A debtor can't end that loss by objecting to what it had confirmed.
+// If one member paid for others in a recorded action, they owe it their shares directly. It can give such a debt up,
+// which counts in the results like a bill that was written off. If A gives up B's share of 30, B has 30 `unpaid` and A
+// has `borne` 30. The association bears nothing.
 import { isEqual, uniq } from 'es-toolkit';
 import { getOrAdd, type EnterpriseId, type ResultFact } from '@jointly/kernel';
 import { actionOf, findCountedVersion, isCounted } from './counted-parts';
@@ -17,16 +18,17 @@ function sumLosses(state: RecordedActionState): Map<EnterpriseId, typeof noLoss>
   const counted = findCountedVersion(state);
   const confirmedIds = listConfirmedDebtors(current);
   for (const { debtorId, creditorId, givenUp, share } of listMemberDebts(current, repayments)) {
-    // What is only owed back after a correction paid for no goods.
+    // A debt can exceed the share, if money has to go back after a correction. That excess paid for no goods.
     const minor = Math.min(givenUp, share);
     const counts = isCounted(findPart(counted, debtorId));
     if (counts) getOrAdd(losses, debtorId, () => ({ ...noLoss })).unpaid += minor;
+    // A debtor can't end the creditor's loss by objecting to a share that it had confirmed.
     if (counts || confirmedIds.includes(debtorId)) getOrAdd(losses, creditorId, () => ({ ...noLoss })).borne += minor;
   }
   return losses;
 }
 
-/** States the losses that an event has changed. */
+/** Returns a fact for each member whose losses an event has changed. */
 export function stateLosses(before: RecordedActionState, _event: unknown, record: RecordedAction): ResultFact[] {
   const earlier = sumLosses(before);
   const present = sumLosses(record);

@@ -1,4 +1,5 @@
-// Erases the personal data of a person, an enterprise or a supplier.
+// Erases the personal data of a person, an enterprise or a supplier, which is called its "entry". That is refused while
+// the party is a member, is an active supplier, has a role, or still has to pay or be paid.
 import { Type, type Static } from '@sinclair/typebox';
 import { accept, defineCommand, described, lookUpFurther, moneySchema, optional, orThrow } from '@jointly/kernel';
 import type { EnterpriseId, Policy, StreamState } from '@jointly/kernel';

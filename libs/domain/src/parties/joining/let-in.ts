@@ -1,4 +1,6 @@
-// The officer who confirms a request also lets the person sign in, and confirms the contacts that the person typed.
+// A person can open the association's link and ask to act for an enterprise. A coordinator passes that request on,
+// which creates a mandate that waits for a second officer (`awaits` names the coordinator). When that officer confirms
+// it, this command also lets the person sign in, and confirms the telephone number and e-mail address that they typed.
 import { Type } from '@sinclair/typebox';
 import { accept, optional, orThrow, type PersonId, type Policy } from '@jointly/kernel';
 import { type MemberLookups } from '../../authority';

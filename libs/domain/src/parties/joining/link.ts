@@ -1,5 +1,6 @@
-// The link by which people ask to join an association. It has one link at a time. The link's secret follows from its id
-// and the server's keys, so the log does not have it.
+// The link by which people ask to join an association. An association has one link at a time. The link's secret follows
+// from its id and the server's keys, so the log does not have it. The link is kept in the stream of the association's
+// sign-in codes, whose commands `sheetCommand` defines.
 import { accept, daysAfter, defineIdKind, type Instant, type Policy } from '@jointly/kernel';
 import { requiresRole, type AssociationLookups } from '../../authority';
 import { noSuch, refusal } from '../../framework/refusals';

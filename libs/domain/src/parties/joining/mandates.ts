@@ -1,6 +1,9 @@
-// People ask to act for an enterprise by the association's link. Their requests wait outside the log, so that a stranger
-// can write nothing into it. A coordinator passes a request on by appointing the person, and another officer confirms
-// that mandate with the number that the person was shown. The server checks the number, since the log must not have it.
+// A mandate is a person's right to act for an enterprise, as its "delegate". People can ask for one by the
+// association's link. Their requests wait outside the log, so that a stranger can write nothing into it.
+//
+// A coordinator "passes a request on" by appointing the person. The new mandate then `awaits` a second officer, who
+// confirms it with the number that the person was shown. The server checks that number, since the log must not have it.
+// If the enterprise has delegates who sign in, they first get a day's notice in which they can refuse.
 import { Type } from '@sinclair/typebox';
 import {
   accept,
@@ -115,6 +118,7 @@ const findMandate = (enterprise: EnterpriseState, { mandateId }: FieldValues<typ
 const stillWaits: MandateRule = ({ data }, enterprise) =>
   isWaitingRequest(findMandate(enterprise, data)) ? undefined : noSuch('request', 'mandateId');
 
+/** Unlike the general policy of this name, this one leaves out the elected leader of a network. */
 const isOwnDelegate: MandateRule = ({ actor, now }, enterprise) =>
   listOwnDelegates(enterprise, now).includes(actor)
     ? undefined
@@ -163,7 +167,7 @@ const noticeHasPassed: Policy<FieldValues<typeof confirmingFields>, EnterpriseSt
   return until ? refusal('NOTICE_RUNS', { until }) : undefined;
 };
 
-/** Unlike a signed paper, a request is not confirmed by the enterprise's own delegate. It takes two officers. */
+/** Only an officer can confirm a request. A mandate from a signed form differs: a delegate may confirm that too. */
 export const isSecondOfficer: Policy<unknown, unknown, AssociationLookups> = (command, _state, { association }) =>
   holdsOffice(association.state, command)
     ? undefined

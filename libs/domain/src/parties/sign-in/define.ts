@@ -1,4 +1,5 @@
-// Defines the commands on the stream with an association's sign-in codes.
+// Defines the commands on the stream with an association's sign-in codes. They are named after the "sheet", which is a
+// batch of such codes. `sheetApproval` defines a second person's approval, and `sheetCommand` any other command.
 import type { AssociationLookups } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { withAssociation } from '../../framework/lookups';

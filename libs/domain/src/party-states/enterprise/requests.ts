@@ -1,10 +1,12 @@
-// What a mandate remembers if its holder asked for it by the association's link.
+// A mandate is a person's right to act for an enterprise, as its delegate. This file has what a mandate remembers if
+// the person asked for it by the association's link. A coordinator passes such a request on, and the mandate names that
+// coordinator in `awaits` until a second officer confirms it.
 import type { EventOf, Instant, PersonId, RecordedEvent } from '@jointly/kernel';
 import type { MandateEnded } from './events';
 
 /**
- * Why a request gave no mandate: the coordinator took it back to match it again, a delegate of the enterprise or an
- * officer refused it, or nobody decided in time.
+ * Why a request gave no mandate: the coordinator took it back to assign it to another person or enterprise, a delegate
+ * of the enterprise or an officer refused it, or nobody decided in time.
  */
 type Ending = 'TAKEN_BACK' | 'REFUSED_BY_FIRM' | 'REFUSED' | 'LAPSED';
 

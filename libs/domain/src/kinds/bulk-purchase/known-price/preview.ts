@@ -1,4 +1,6 @@
-// Calculates the deal that members will see, from the figures of a purchase that is still being typed.
+// A coordinator can open a purchase with a supplier's price that is already known. While the form is still being filled
+// in, this file calculates the deal that members will see. It decides the command in memory, with stand-ins for the
+// fields that don't affect the price, and records nothing.
 import type { Static } from '@sinclair/typebox';
 import { pick } from 'es-toolkit';
 import { daysAfter, named, type Command } from '@jointly/kernel';
@@ -20,7 +22,10 @@ export const knownPriceFiguresSchema = named(
 );
 type Figures = Static<typeof knownPriceFiguresSchema>;
 
-/** Returns null for figures that `BuyAtKnownPrice` would refuse. The price alone is taken as proven. */
+/**
+ * Returns null for figures that `BuyAtKnownPrice` would refuse. `priceAlone`, which is what a member would pay by
+ * itself, is taken as proven.
+ */
 export function previewDeal(draft: Command<Figures>, known: AssociationLookups): Deal | null {
   const { data: figures, now } = draft;
   const standIns = { clusterId: '', supplierId: '', evidence: { uri: '', sha256: '' } };

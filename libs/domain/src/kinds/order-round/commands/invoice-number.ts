@@ -1,5 +1,6 @@
-// While a round's paper waits for approval, the supplier's account does not have its number. So another joint action
-// can take that number meanwhile, and the supplier would be owed the same invoice twice.
+// While a supplier's invoice or credit note (a "paper") of an order round waits for approval, the supplier's account
+// does not have its number. So another joint action can take that number meanwhile, and the supplier would be owed the
+// same invoice twice.
 import { lookUpFurther, type Command, type Refusal, type StreamState } from '@jointly/kernel';
 import type { AccountState } from '../../../accounts/state/account';
 import { itemsOfDocument } from '../../../accounts/state/items';
@@ -7,7 +8,11 @@ import { refusal } from '../../../framework/refusals';
 import { accountStream, bookOf, orderRoundStream } from '../../../framework/streams';
 import type { Round, RoundState, SupplierInvoice } from '../state';
 
-/** Refuses a waiting paper if another joint action has its number. Parts of one paper may share a number. */
+/**
+ * Refuses a waiting paper if another joint action has its number. Purchases simply refuse any number that the account
+ * has (`usedNumberRefusal`). Rounds can't, since one paper may cover several rounds, which each enter a part under the
+ * same number. So only papers that were entered whole (`isWhole`) clash here.
+ */
 export function takenNumberRefusal(
   { roundId }: Round,
   { owed: { supplierId, number }, isWhole }: SupplierInvoice,
@@ -19,7 +24,8 @@ export function takenNumberRefusal(
   const account = lookUpFurther<AccountState>(known, streams)['account']?.state;
   const items = account?.status === 'OPEN' ? itemsOfDocument(account.items, number) : [];
   const isTaken = items.some(({ action, left, undoes }) => {
-    if (!action || action.id === roundId || left === 0 || undoes) return false;
+    const isValidPaper = left !== 0 && !undoes;
+    if (!action || action.id === roundId || !isValidPaper) return false;
     if (action.kind !== 'orderRound') return true;
     const other = lookUpFurther<RoundState>(known, { round: orderRoundStream(association, action.id) })['round']?.state;
     const papers = other && 'invoices' in other ? other.invoices : [];

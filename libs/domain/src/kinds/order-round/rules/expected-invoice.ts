@@ -1,5 +1,9 @@
-// Finds what a supplier's invoice or credit note is expected to state. Suppliers differ in what they charge, so there
-// can be several readings. The one that comes nearest to the printed total wins, and among equals the first.
+// Finds what a supplier's invoice or credit note for an order round is expected to state. Suppliers differ in what they
+// charge, so there can be several readings. The one that comes nearest to the printed total wins, and among equals the
+// first.
+//
+// Example: 22 crates come for the price of 20, at 10 each and with a deposit of 3. A printed total of 260 is read as 20
+// deposits, and one of 266 as 22.
 import { minBy } from 'es-toolkit';
 import { Decimal, indexBy, orThrow, type Money } from '@jointly/kernel';
 import type { Articles } from '../price-list/price-list';
@@ -18,6 +22,7 @@ import {
 } from './invoice';
 import { deliveredArticles } from './quantities';
 
+/** The figures that somebody typed from the invoice or credit note. */
 type Paper = StatedInvoiceFigures & { readonly total: Money };
 
 /** What is not invoiced yet, together with the deposits on free goods that no invoice has charged. */
@@ -54,7 +59,11 @@ export function expectedOfSupplier(round: Round, articles: Articles, paper: Pape
   return findNearest(round, articles, paper, readings, paper.total.minor);
 }
 
-/** A credit note may take back the deposits on free goods: those of the lines that it names, or else all of them. */
+/**
+ * Returns what stays invoiced after a credit note. The note may take back the deposits on free goods: those of the
+ * lines that it names, or else all of them.
+ * @param credited what stays invoiced if it takes back no such deposits
+ */
 export function expectedOfCreditNote(round: Round, articles: Articles, credited: Invoiced, paper: Paper): Invoiced {
   if (credited.lines.every(({ freeQuantity }) => !freeQuantity)) return credited;
   const namedCodes = new Set(paper.lines.map(({ article }) => article));

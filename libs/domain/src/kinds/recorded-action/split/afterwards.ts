@@ -1,4 +1,6 @@
-// What can follow a split that the others saw at once: officers check it, or its author withdraws it.
+// A split is an expense that a member paid and entered itself, to share it with others. It can reach them without an
+// officer's approval, and then has `checksNeeded`. This file has the two commands that can follow: an officer checks
+// the split so that it counts in the results, or the member that entered it (`splitBy`) withdraws it.
 import { Type } from '@sinclair/typebox';
 import { accept, described, orThrow } from '@jointly/kernel';
 import { coordinatorsAndTreasurers, type AssociationLookups, type MemberLookups } from '../../../authority';

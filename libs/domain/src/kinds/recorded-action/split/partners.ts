@@ -1,5 +1,6 @@
-// What one member has settled about others, beyond a single split: whose splits it refuses, and whom it has reminded
-// of a debt. Both keep members from pestering each other.
+// A split is an expense that a member paid and entered itself, to share it with others. Two limits keep members from
+// pestering each other: a member can refuse all splits from a certain payer, and it can remind a debtor only once a
+// week. Both reach beyond a single split, so each member has a stream `partners` that remembers them.
 import { Type } from '@sinclair/typebox';
 import { union, without } from 'es-toolkit';
 import { accept, daysAfter, defineEvent, described, inputRefusal, lookUpFurther } from '@jointly/kernel';
@@ -100,7 +101,10 @@ export const RemindDebtor = command({
   decide: ({ data }) => accept<PartnerEvent>({ type: 'DebtorReminded', data }),
 });
 
-/** A member that refuses the payer's splits stays only in one that it has confirmed. */
+/**
+ * Refuses a split with a row for a member that refuses this payer's splits. A correction may keep the row of such a
+ * member if it has confirmed its share.
+ */
 export const isWelcome: SplitPolicy = ({ association, data }, state, known) => {
   const streams = data.rows.map(({ enterpriseId: id }) => [`partners ${id}`, partnersStream(association, id)] as const);
   const found = lookUpFurther<Partners>(known, Object.fromEntries(streams));

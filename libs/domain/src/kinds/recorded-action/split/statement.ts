@@ -1,4 +1,5 @@
-// Turns what a member typed into a record. A member types amounts with tax. A record states them without.
+// Turns a split, which is an expense that a member paid and shares with others, into the statement of a recorded action.
+// A member types amounts with tax. The record states them without.
 //
 // Example: A paid 120, including 20 of tax. Its own row says 60, and B and C share the rest. The record has rows of 50,
 // 25 and 25, with taxes of 10, 5 and 5.

@@ -1,4 +1,6 @@
-// Finds the times in which enough pieces of an asset are free.
+// Finds the times at which a shared asset can be booked. An asset is one machine, or has equal pieces, such as 20
+// tables. A time is free if it lies within the opening hours and enough pieces are left. A "span" is a whole free
+// stretch, such as 9:00 to 12:00, and a "slot" is a time of the wanted length, such as 9:00 to 10:00.
 import { days, daysAfter, earliest, instant, later, latest, type Instant } from '@jointly/kernel';
 import { calendarLater } from '../../../parts/time-zone';
 import type { Demand, Pieces, Slot } from '../events/schemas';
@@ -14,11 +16,13 @@ export type Schedule = Pick<Asset, 'rules' | 'timeZone' | 'calendar'> & {
   readonly plan?: MaintenancePlan;
 };
 
+/** Asks for `count` slots of so many `minutes` each. */
 export interface Search extends Within {
   readonly minutes: number;
   readonly count: number;
 }
 
+/** The period that is searched, and the number of pieces that must be free. */
 export interface Within extends Pieces {
   readonly from: Instant;
   readonly until: Instant;
@@ -73,7 +77,10 @@ export function freeSlots(schedule: Schedule, search: Search): Slot[] {
   return slots;
 }
 
-/** Finds the earliest slot that begins in a free span. An asset that can be kept overnight may come back after it. */
+/**
+ * Finds the earliest slot of `length` milliseconds that begins in a free span. If the asset can be kept overnight, the
+ * slot may end after that span, at a time when the asset is open for its return.
+ */
 function findSlotBeginningIn(schedule: Schedule, freeSpan: Demand, length: number): Slot | undefined {
   const earliestSlot = slotAt(freeSpan.start, length);
   if (earliestSlot.end <= freeSpan.end) return earliestSlot;

@@ -1,4 +1,5 @@
-// Decides when the bill of a use is invoiced, if the asset's uses are invoiced monthly.
+// Each use of a shared asset, such as an hour with a machine, has a bill. If the asset is invoiced monthly, a member's
+// bills are collected for one invoice. This file decides when a new or corrected bill is invoiced.
 import { later, type Instant, type Money } from '@jointly/kernel';
 import type { Asset, Booking, UninvoicedUse } from '../state/asset';
 import { findCreditedInvoices } from '../state/increases';
@@ -8,7 +9,9 @@ import { periodEnd } from './local-time';
 import { findInvoiceTime } from './use-day';
 
 export interface InvoiceTiming {
-  /** Set if a deadline bills the use. The bill then goes on the invoice for the month of this time. */
+  /**
+   * Set if a deadline bills the use, and not a person. The bill then goes on the invoice for the month of this time.
+   */
   readonly billedAt?: Instant | undefined;
   /** Set if this use replaces a withdrawn use that was charged already. The bill is then invoiced at once. */
   readonly replacesCharge?: boolean;
@@ -33,6 +36,7 @@ export function planMonthlyInvoice(
   const endOfMonth = findInvoiceTime(asset, use, billedAt ?? requireReturnTime(use));
   if (!endOfMonth) return {};
   const { billingId, bookingId } = use;
+  // A use has a `billingId` once an invoice lists it, and `sumCharged` is what it was charged so far.
   if (amount.minor < sumCharged(asset, use)) return { invoiceAt: now, ...findCreditedInvoices(use, amount) };
   if (billingId || replacesCharge) return { invoiceAt: now, isInvoicedAtOnce: true };
   const waitingUntil = asset.uninvoiced?.find((bill) => bill.bookingId === bookingId)?.invoiceAt;

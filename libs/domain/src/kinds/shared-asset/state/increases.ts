@@ -1,13 +1,20 @@
-// If a use is raised after its monthly invoice, the increase gets an invoice of its own, which is paid, disputed or
-// written off by itself. So a credit has to go to the invoice that charged the amount. If a use of 100 was raised to 160
-// and is then withdrawn, the second invoice gets a credit note of 60, and the first one a credit note of 100.
+// The bill for a use of a shared asset can be raised after its monthly invoice. The increase then gets an invoice of
+// its own, which is paid, disputed or written off by itself. So a credit has to go to the invoice that charged the
+// amount. If a use of 100 was raised to 160 and is then withdrawn, the second invoice gets a credit note of 60, and the
+// first one a credit note of 100.
+//
+// A use lists its `increases`, the latest first. Each has the id of its invoice (`billingId`), and the use's bill
+// before that increase (`base`). A bill states the use's whole new `amount`, and the bill that it `replaces`.
 import { dropWhile, omit, pick, takeWhile } from 'es-toolkit';
 import { ifSet, partId, type Money } from '@jointly/kernel';
 import type { Booking, Increase, UninvoicedUse } from './asset';
 
 type Bill = Omit<UninvoicedUse, 'start' | 'end'>;
 
-/** Names the invoices that get a credit note if the use is lowered to this amount. `credits` is the earliest. */
+/**
+ * Names the invoices that get a credit note if the use is lowered to this amount. `cancelledIncreases` are taken back
+ * in full, and the invoice that `credits` names takes the rest.
+ */
 export function findCreditedInvoices(
   { billingId, increases = [] }: Booking,
   amount: Money,
@@ -39,6 +46,7 @@ export function withInvoice(use: Booking, { amount, replaces: base, credits }: B
   const isFurtherInvoice = !credits && billingId !== use.billingId && billingId !== earlierIncreases[0]?.billingId;
   const all: readonly Increase[] =
     base && isFurtherInvoice ? [{ billingId, base }, ...earlierIncreases] : earlierIncreases;
+  // An increase is forgotten once the use costs no more than before it.
   const increases = dropWhile(all, (increase) => increase.base.amount.minor >= amount.minor);
   return increases.length > 0 ? { ...rest, increases } : rest;
 }

@@ -6,9 +6,10 @@ import type { Demand, Pieces, Slot } from '../events/schemas';
 import type { Asset, Booking } from './asset';
 import { blocksWithin, overlap, type Block } from './calendar';
 
+/** How many pieces an asset has. `formerPieces` has each higher number that it had, and `until` when. */
 export type Stock = Pick<Asset, 'rules' | 'formerPieces'>;
 
-/** Reads the number of a booking, or of an asset's rules. */
+/** The number of pieces that a booking needs, or that an asset's rules state. */
 export const piecesOf = ({ pieces = 1 }: Pieces): number => pieces;
 
 export const hasPieces = ({ rules }: Stock): boolean => piecesOf(rules) > 1;
@@ -17,7 +18,10 @@ export const hasPieces = ({ rules }: Stock): boolean => piecesOf(rules) > 1;
 export const describePieces = (asset: Stock, wanted: Pieces): Pieces =>
   hasPieces(asset) || piecesOf(wanted) > 1 ? { pieces: piecesOf(wanted) } : {};
 
-/** A lower number does not apply to the past. A higher one does, since it may correct a wrong one. */
+/**
+ * How many pieces the asset had at a time. Lowering the number does not apply to the past. Raising it does, since that
+ * may correct a wrong number.
+ */
 export function countPiecesAt({ rules, formerPieces = [] }: Stock, at: Instant): number {
   return Math.max(piecesOf(rules), ...formerPieces.filter(({ until }) => at < until).map(piecesOf));
 }
@@ -38,12 +42,13 @@ export function listTakenPieces(demands: readonly Demand[]): (Slot & Required<Pi
   });
 }
 
-/** The most pieces that are taken at the same moment. A use that ended as it began counts by itself. */
+/** The most pieces that are taken at the same moment. A use without any duration counts too, but only by itself. */
 export const countPeak = (demands: readonly Demand[]): number =>
   [...demands, ...listTakenPieces(demands)].reduce((most, demand) => Math.max(most, piecesOf(demand)), 0);
 
 /** Whether these entries of the calendar, or uses, leave too few pieces. All of them must overlap the wanted time. */
 export function areTooFewLeft(asset: Stock, wanted: Demand, others: readonly (Block | Demand)[]): boolean {
+  // Other entries than bookings, such as maintenance, block all pieces.
   const takesAll = others.some((entry) => 'of' in entry && entry.of !== 'BOOKING');
   const isShortFrom = (from: Instant, rest: readonly Demand[]) =>
     countPeak(rest) + piecesOf(wanted) > countPiecesAt(asset, from);

@@ -1,4 +1,9 @@
-// Mediators can lower any of the charges for a use. Their credit note then bears the tax of the use's present bill.
+// Mediators of a dispute can lower what a member was charged for using a shared asset, and their credit note must state
+// the right tax. So the asset keeps `taxedItems`: for each charge on a member's account, its amounts at each rate of
+// tax. If a use was billed as 120 at 20 %, a reduction of 60 then includes 10 of tax.
+//
+// A charge is either the bill of one use or a monthly invoice. After a correction, all charges for a use get the tax of
+// its present bill.
 import { Map } from 'immutable';
 import { partId } from '@jointly/kernel';
 import { describeHire } from '../../../billing/hire';
@@ -15,8 +20,8 @@ export function withTaxOfUse(asset: Asset, use: Booking, bill: Bill): Asset {
 }
 
 /**
- * Notes the tax of a monthly invoice. One that corrects a use's rate states the whole new tax beside only the rise of
- * the price, so its own proportions would be wrong.
+ * Notes the tax of a monthly invoice. If the invoice corrects a use's rate, it states the whole new tax but only the
+ * rise of the price. Its own proportions would then be wrong, so those of the use's bill are noted instead.
  * @param uses the bills on this invoice
  */
 export function withTaxOfInvoice(asset: Asset, invoiced: Invoiced, uses: readonly UninvoicedUse[]): Asset {

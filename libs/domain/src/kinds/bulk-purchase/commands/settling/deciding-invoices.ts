@@ -74,7 +74,10 @@ const isApprovedByOwner: PurchaseRule<OnInvoice, AssociationLookups> = (purchase
   return spendingRefusal(known, { on: purchaseId, total });
 };
 
-/** Another joint action may have taken the supplier's number while the invoice waited. */
+/**
+ * Another joint action may have taken the supplier's number while the invoice waited. Order rounds have a check of
+ * their own, `takenNumberRefusal`, because the parts of an invoice for several rounds share a number.
+ */
 const hasStillUnusedNumber: PurchaseRule<OnInvoice, AssociationLookups> = (purchase, { association, data }, known) => {
   const { supplierId, number, approval } = getOrThrow(purchase.invoices, data.invoiceId);
   // While a correction waits, the invoice that it corrects still stands. The correction may keep that number.
