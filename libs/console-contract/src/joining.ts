@@ -1,4 +1,6 @@
-// What somebody who is not signed in can do with an association's link.
+// An association hands out a link by which people ask to join, without being signed in. This file says what the pages
+// can ask of the server for such a visitor. A coordinator passes each request on, and a second officer confirms it. The
+// person then gets a mandate, which is the right to act for their firm.
 import type { Refusal } from './refusal';
 
 /** A browser or an app that has opened the link. */
@@ -25,12 +27,16 @@ export type JoinFailure = 'REFUSED' | 'WRONG_NUMBER' | 'LAPSED';
 export type JoinState =
   /** The link is wrong, has expired, was replaced or ended, or the association is closed. */
   | { readonly is: 'NO_LINK' }
-  /** The visitor has not asked. `refused` says why the details that were sent have not been kept. */
+  /**
+   * The visitor has not asked. FULL means that too many requests wait. `refused` says why the details that were sent
+   * have not been kept.
+   */
   | { readonly is: 'OPEN' | 'FULL'; readonly associationName: string; readonly refused?: readonly Refusal[] }
   | {
       readonly is: 'WAITING';
       readonly associationName: string;
       readonly details: JoinDetails;
+      /** The visitor tells this number to the second officer, who needs it to confirm the request. */
       readonly number: string;
       readonly mayWithdraw: boolean;
     }

@@ -1,4 +1,5 @@
-// Recognises the type of a paper by its content. The offline verifier does so too, so this file imports nothing.
+// Recognises the type of a paper, which is an uploaded document such as a receipt, by its content. The offline verifier
+// does so in a browser too, so this file imports nothing.
 
 /** The first bytes of a file of each accepted type. They decide its type, whatever the sender says. */
 const signatures: Readonly<Record<string, RegExp>> = {

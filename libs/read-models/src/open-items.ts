@@ -1,4 +1,5 @@
-// Follows which items of a joint action are still open on any account. It is settled once none is left.
+// Follows which items of a joint action, such as bills and credits, are still open on any account. The joint action is
+// settled once none is left.
 import { union, without } from 'es-toolkit';
 import type { AccountEvent } from '@jointly/domain';
 
@@ -14,10 +15,13 @@ interface OpenItemChange {
   readonly change: (action: WithOpenItems) => WithOpenItems & { readonly open: readonly string[] };
 }
 
-/** In `standing`, an event of an account lists the open amount of each item that it changed. */
+/**
+ * Turns an account's event into changes of the joint actions that it concerns. In `standing`, the event lists the open
+ * amount of each item that it changed.
+ */
 export function listOpenItemChanges({ type, data }: AccountEvent): OpenItemChange[] {
   const writeOff = type === 'ItemPosted' && data.kind === 'WRITE_OFF' ? data : undefined;
-  const noted = writeOff?.action && {
+  const writeOffChange = writeOff?.action && {
     actionId: writeOff.action.id,
     change: ({ open = [], writeOffIds = [] }: WithOpenItems) => ({
       open,
@@ -30,5 +34,5 @@ export function listOpenItemChanges({ type, data }: AccountEvent): OpenItemChang
     });
     return action ? { actionId: action.id, change } : [];
   });
-  return noted ? [noted, ...changes] : changes;
+  return writeOffChange ? [writeOffChange, ...changes] : changes;
 }

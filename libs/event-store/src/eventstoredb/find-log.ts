@@ -1,3 +1,6 @@
+// Looks for an existing log in EventStoreDB when a program starts. A new, empty log must not hide that the old one is
+// lost. So one may be created only if the caller names its `clock`, does not say that it `mustExist`, and
+// `objectToNewLog` finds no signs of an earlier log.
 import { LogMissing } from '../errors';
 import type { LogIdentity } from '../port';
 import { redactUrl } from './errors';
@@ -15,6 +18,7 @@ export async function findStoredLog(
   { url, clock, mustExist, accessPatience, objectToNewLog }: Options,
   readIdentity: () => Promise<LogIdentity | undefined>,
 ): Promise<LogIdentity | undefined> {
+  // A database that has just started may deny access for up to `accessPatience` milliseconds.
   const identity = await whenAllowed(accessPatience, readIdentity);
   if (identity) return identity;
   if (!clock || mustExist) throw new LogMissing(redactUrl(url));

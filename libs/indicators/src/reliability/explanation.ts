@@ -1,5 +1,10 @@
-// Explains a member's reliability commitment by commitment. The formula weighs months, so each month's weights are
-// shared among its commitments by what they add to the month. The shares add up to the formula's sums r and s.
+// Explains a member's reliability commitment by commitment. The reliability is (r + 1.7) / (r + s + 2), where r is the
+// weight of what was kept and s that of what was broken. The fixed numbers are the `prior`, with which a new member
+// starts at 0.85.
+//
+// The formula weighs months, and not single commitments. So each month's weights are shared among its commitments by
+// what they add to the month. If bills of 300 and 100 were paid on time in a month that adds 0.8 to r, they get 0.6 and
+// 0.2. The shares add up to r and s exactly.
 import { Type, type Static } from '@sinclair/typebox';
 import { sortBy, sum, sumBy, zip } from 'es-toolkit';
 import { described, enumSchema, instantSchema, named, nullable, type EnterpriseId } from '@jointly/kernel';
@@ -60,7 +65,10 @@ export const trustExplanationShape = named(
 );
 export type TrustExplanation = Static<typeof trustExplanationShape>;
 
-/** A commitment as it was stated, and with only the credit that it has earned. */
+/**
+ * `stated` is a commitment as it was recorded. `earned` is the same without the parts that were kept but earn no trust,
+ * such as paying ahead for goods whose bill is then missed.
+ */
 interface Commitment {
   readonly lineId: string;
   readonly stated: Obligation;
@@ -99,7 +107,8 @@ type Weights = Pick<WeighedCommitment, 'keptWeight' | 'brokenWeight'>;
 
 /**
  * Returns by how much a change of the weights moved a reliability between two days. The effects of all changes add up
- * to the difference, since E′ − E = ((1 − E)·Δr − E·Δs) / (r′ + s′ + 2).
+ * to the difference, since E′ − E = ((1 − E)·Δr − E·Δs) / (r′ + s′ + 2). E is the reliability, and ′ marks the later
+ * day.
  */
 export function calculateEffect(before: Weights, after: Weights, change: Weights): number {
   const sumUp = ({ keptWeight, brokenWeight }: Weights) =>

@@ -1,5 +1,6 @@
-// A server creates a log if it finds none. If JOINTLY_PAPERS_DIR has files, there was a log before, and a new one would
-// hide that it is lost. Its associations could also get the old ids, and so share or erase the old papers.
+// A server creates a log if it finds none. JOINTLY_PAPERS_DIR holds the "papers", which are uploaded documents such as
+// receipts. If it has files, there was a log before, and a new one would hide that it is lost. The new log's
+// associations could also get the old ids, and so share or erase the old papers.
 import { sharedKinds, storedFiles } from '@jointly/backup';
 import { NamedError } from '@jointly/kernel';
 import { embeddedLog, type InstallationSettings } from '../settings';

@@ -1,3 +1,6 @@
+// Checks the numbers to which people ask to be paid: IBANs, other account numbers, and telephone numbers for mobile
+// money.
+
 /** Returns the IBAN without spaces, or null if the number is none or its check digits are wrong. */
 export function readIban(number: string): string | null {
   const iban = number.toUpperCase().replace(/^IBAN|[\s.:-]/g, '');
@@ -7,7 +10,10 @@ export function readIban(number: string): string | null {
   return BigInt(digits) % 97n === 1n ? iban : null;
 }
 
-/** Anybody can calculate the check digits for a sentence. Real IBANs have a few letters, and no punctuation. */
+/**
+ * Whether the text is an IBAN and nothing else. A sentence can be given valid check digits too, so this allows at most
+ * ten letters, and no punctuation.
+ */
 const isPlainIban = (text: string): boolean =>
   /^[A-Z\d ]+$/i.test(text) && text.replace(/^IBAN|[^A-Z]/gi, '').length <= 10 && readIban(text) !== null;
 

@@ -17,9 +17,9 @@ export interface Push {
 const encoding = 'aes128gcm';
 
 /** A token's subject must be an https or a mail address. A server that people reach without HTTPS has neither. */
-const subjectOfLaptop = 'mailto:nobody@jointly.invalid';
+const subjectWithoutHttps = 'mailto:nobody@jointly.invalid';
 
-/** The library is loaded at its first use, which takes a tenth of a second. */
+/** The library web-push is loaded at its first use, which takes a tenth of a second. Call this to load it ahead. */
 export const loadPushLibrary = (): unknown => encrypt;
 
 export class PushRequests {
@@ -35,7 +35,7 @@ export class PushRequests {
     curve.setPrivateKey(key.export());
     this.publicKey = curve.getPublicKey('base64url');
     this.privateKey = key.export().toString('base64url');
-    this.subject = publicUrl?.startsWith('https:') ? publicUrl : subjectOfLaptop;
+    this.subject = publicUrl?.startsWith('https:') ? publicUrl : subjectWithoutHttps;
   }
 
   build({ endpoint, p256dh, auth }: Subscription, { payload, lifetimeSeconds, topic }: Push) {

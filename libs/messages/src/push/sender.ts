@@ -1,4 +1,5 @@
-// Hands notifications to push services, and remembers how each service has answered.
+// Hands notifications to push services, and remembers how each service has answered. A push service is the server of a
+// browser's maker that delivers notifications to its devices. A browser's `Subscription` has its address there.
 import type { KeyObject } from 'node:crypto';
 import { setImmediate as turn } from 'node:timers/promises';
 import { memoize, Semaphore } from 'es-toolkit';
@@ -25,7 +26,7 @@ export class PushSender {
   /** When a service last took a notification from this server. */
   lastSentAt: Date | undefined;
   private readonly requests: PushRequests;
-  /** Each service has places of its own, so that a slow one holds up no other. */
+  /** Limits the open requests for each service separately, so that a slow one holds up no other. */
   private readonly placesAt = memoize((_service: string) => new Semaphore(mostAtOnce));
   private readonly failures = new Map<string, { readonly why: string; readonly at: number }>();
   private readonly ending = new AbortController();
@@ -74,7 +75,10 @@ export class PushSender {
     this.ending.abort();
   }
 
-  /** Encrypting takes about a millisecond. So the server answers requests between two notifications. */
+  /**
+   * Lets one notification go ahead in each turn of the event loop. Encrypting one takes about a millisecond, so a long
+   * queue would otherwise keep the server from answering requests.
+   */
   private takeTurn(): Promise<unknown> {
     this.lastTurn = this.lastTurn.then(() => turn());
     return this.lastTurn;

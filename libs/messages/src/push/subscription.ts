@@ -10,7 +10,9 @@ export interface Subscription {
   readonly auth: string;
 }
 
-/** Names the key with which nothing could be encrypted, if there is one. */
+/**
+ * Returns the name of a key that is invalid, so that no notification could be encrypted. Undefined if both are valid.
+ */
 export function findFaultOfKeys({ p256dh, auth }: Subscription): 'p256dh' | 'auth' | undefined {
   const publicKey = Buffer.from(p256dh, 'base64url');
   const [isOffCurve] = attempt(() => ECDH.convertKey(publicKey, 'prime256v1'));

@@ -3,7 +3,10 @@ import type { Database, Statement } from '@jointly/sqlite';
 import type { Position } from '../../port';
 import type { LostEvents } from '../errors';
 
-/** Reads what is needed to find the events of a local copy that the server has lost. It never writes. */
+/**
+ * Each Jointly server keeps a copy of EventStoreDB's log in SQLite. If EventStoreDB has lost events, as after a
+ * restore, that copy still has them. This class reads what is needed to find them. It never writes.
+ */
 export class CopiedEvents {
   private readonly lastPosition: Statement<[], number>;
 
@@ -28,7 +31,7 @@ export class CopiedEvents {
     return { position: BigInt(eventPosition), eventId };
   }
 
-  /** Counts each association's events after a position. These are the lost events if the server's log ends there. */
+  /** Counts each association's events after a position. These are the lost events if EventStoreDB's log ends there. */
   eventsAfter(position: Position): LostEvents[] {
     return this.db
       .prepare<[Position], LostEvents>(

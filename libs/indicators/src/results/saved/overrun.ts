@@ -1,6 +1,9 @@
-// The association bears what a campaign spends beyond its contributions and grants. That must not change what the group
-// saves. Say that stands cost 300 and a van without a price alone 130, and members pay 400. The association's 30 then
-// pay for the van, so that the stands cost 300, as they would if the members paid 430.
+// The association bears what a campaign spends beyond its contributions and grants (`uncovered`). That overrun must not
+// change what the group saves. A saving is measured only for things with a "price alone", which is what members would
+// have paid by themselves.
+//
+// Example: stands cost 300, a van without a price alone costs 130, and members pay 400. The association's 30 are
+// counted towards the van, so that the stands still cost the members 300, as they would if the members paid all 430.
 import type { ResultLine } from '../line';
 import type { FactNamed, StandingFacts } from '../standing-facts';
 import { ownLine } from './association';
@@ -17,6 +20,7 @@ export function takeOutOverrun(pool: Spending, uncompared: number): { spent: num
   return { spent: pool.spent - overrun, tax: Math.min(pool.tax ?? 0, uncompared - overrun) };
 }
 
+/** Returns the campaign's fact `pooled`, which states its spending, without the overrun. */
 export const restateOverrun = (facts: StandingFacts): FactNamed<'pooled'>[] =>
   facts
     .named('pooled')

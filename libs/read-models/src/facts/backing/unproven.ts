@@ -1,6 +1,10 @@
-// Notes which money of a joint action only the officers' entries show. A payment is "proven" if it has evidence, such as
-// a receipt or a bank statement. Without one, two officers could make up a trade together with all its payments.
-// An item's `minor` is above zero if the party owes it, and `left` is the part that was not reversed.
+// Notes which payments of a joint action rest only on the officers' entries. A payment is "proven" if it has evidence,
+// such as a receipt or a bank statement. Without that, two officers could make up a trade together with all its
+// payments. If a bill of 100 was paid with 60 by bank statement and 40 without a receipt, its note has 40 as
+// `unproven`. These notes later show how much of a saving is backed by evidence.
+//
+// An item's `minor` is above zero if the party owes it, and `left` is the part that was not reversed. An account's
+// `notices` are the member's own reports that it has paid a bill.
 import { isEqual, pick, sumBy, uniq } from 'es-toolkit';
 import { differenceId, getMatches, isJointAction, isOutlay, paymentOfDifference } from '@jointly/domain';
 import type { AccountEvent, AccountItem, AccountState, OpenAccount } from '@jointly/domain';
@@ -23,6 +27,10 @@ const listPayments = (account: OpenAccount, billId: string) =>
     .filter(({ item }) => item.kind === 'PAYMENT')
     .map(({ item, minor }) => ({ id: item.itemId, minor, isProven: isProven(account, item) }));
 
+/**
+ * For a bill that the party owes, says how much was paid without evidence. For what the book owes, such as a supplier's
+ * invoice, it states the cost, and how much of that was settled without evidence.
+ */
 function describeProof(state: AccountState, itemId: string): Omit<BackingNote, 'id'> {
   const bill = state.status === 'OPEN' && state.items.get(itemId);
   if (!bill) return { unproven: 0 };
@@ -32,7 +40,8 @@ function describeProof(state: AccountState, itemId: string): Omit<BackingNote, '
   const unprovenPayments = sumUnproven(({ kind }) => kind === 'PAYMENT');
   if (bill.minor > 0)
     return { unproven: unprovenPayments, ...(state.notices?.has(itemId) && { payments: listPayments(state, itemId) }) };
-  // Of what a member is owed, only its outlay is a cost. The member sees a set-off on its account, but no outsider does.
+  // Of what a member is owed, only its outlay is a cost: what it paid to a supplier for the group. Setting that off
+  // against its bills needs no evidence, since the member sees it on its account. A supplier does not see its account.
   if (state.whose.party.kind === 'MEMBER')
     return isOutlay(bill) ? { cost: bill.left, unprovenCost: unprovenPayments } : { unproven: 0 };
   const isOwnCredit = ({ kind, action }: AccountItem) => kind === 'OBLIGATION' && action?.id === bill.action?.id;
