@@ -1,27 +1,17 @@
 // If the buyer's payment is reversed, the shares that followed from it are taken back. Advances stay, and so does what
 // was paid out: a member gets no bill for an officer's mistake or a returned cheque. A cancellation takes back all shares.
 import { sumBy } from 'es-toolkit';
-import {
-  addMoney,
-  ifSet,
-  lookUpFurther,
-  money,
-  negateMoney,
-  newId,
-  partId,
-  type Command,
-  type EnterpriseId,
-} from '@jointly/kernel';
+import { addMoney, lookUpFurther, money, negateMoney, type Command, type EnterpriseId } from '@jointly/kernel';
 import type { AccountState } from '../../accounts/state/account';
 import { openItems } from '../../accounts/state/balances';
 import type { AssociationLookups } from '../../authority';
 import { accountStream, bookOf } from '../../framework/streams';
-import type { JointSaleEvent, SaleData } from './events';
+import type { JointSaleEvent } from './events';
 import { releaseKeptAdvances } from './kept-advances';
 import { isPaidAsBilled } from './phase';
 import { findSharedIncome, listShares, type Share } from './sharing';
-import { creditedTo, latestShares, requireContract, type Sale } from './state';
-import { dateProceeds } from './trade-day';
+import { recordSharing } from './sharing-events';
+import { creditedTo, latestShares, type Sale } from './state';
 
 /** Whether the buyer owes money again that has been shared. A bill that was only raised does not count. */
 export function isPaymentReversed(sale: Sale): boolean {
@@ -58,25 +48,6 @@ function listLoweredShares(sale: Sale, { association }: Command<unknown>, known:
     const amount = money(takenBack > 0 ? -takenBack : 0, sale.currency);
     return { ...share, amount, due: addMoney(inAll, amount) };
   });
-}
-
-/** Builds the events of a sharing that is due at once. `details` go into its first event. */
-function recordSharing(
-  sale: Sale,
-  command: Command<unknown>,
-  shares: readonly Share[],
-  details: Pick<SaleData<'SaleProceedsShared'>, 'fromBuyer' | 'fromReserve' | 'lost' | 'isFinal' | 'needsNoVerifier'>,
-): JointSaleEvent[] {
-  const shareId = newId('charge', command.id);
-  const { isFinal } = details;
-  const sharing = { saleId: sale.saleId, shareId, dueAt: command.now, ...dateProceeds(sale), ...ifSet({ isFinal }) };
-  return [
-    { type: 'SaleProceedsShared', data: { ...sharing, ...details, buyerId: requireContract(sale).buyerId } },
-    ...shares.map((share) => ({
-      type: 'MemberProceedsShared' as const,
-      data: { ...sharing, ...share, creditId: partId('credit', shareId, share.enterpriseId) },
-    })),
-  ];
 }
 
 /** Records a sharing that is not final. The buyer's next payment then leads to a final one. */

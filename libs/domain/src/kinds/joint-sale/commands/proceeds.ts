@@ -6,7 +6,7 @@
 // offer. The system shares its proceeds, and its prices are checked in place of its gain.
 import { Type } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
-import { accept, daysAfter, described, ifSet, isAllowed, newId, partId, recordAs, type Command } from '@jointly/kernel';
+import { accept, daysAfter, described, ifSet, isAllowed, recordAs, type Command } from '@jointly/kernel';
 import {
   isStillTrue,
   withCausingAccount,
@@ -30,15 +30,9 @@ import { partPaymentsField, type PartPayment } from '../events/proceeds';
 import { awaitsCorrectedBill, isComplete, salePhase } from '../phase';
 import { refusal } from '../refusals';
 import { isContracted, type SaleRule } from '../rules';
-import {
-  hasSomethingToShare,
-  isGainOutdated,
-  listShares,
-  withPartPayments,
-  wouldShareTooMuch,
-  type Share,
-} from '../sharing';
-import { creditedTo, requireContract, type Cost, type Sale } from '../state';
+import { hasSomethingToShare, isGainOutdated, listShares, wouldShareTooMuch, type Share } from '../sharing';
+import { recordSharing } from '../sharing-events';
+import { creditedTo, type Cost, type Sale } from '../state';
 import { listBuyerAccounts, listUnsettledLots, type BuyerAccounts } from '../unsettled-lots';
 import { saleCommand } from './sale-command';
 import { withItemStatus } from '../open-items';
@@ -47,7 +41,6 @@ import { findInterested, singlesOutOfficersFirm } from '../sellers';
 import { coverKeptAdvances } from '../kept-advances';
 import { askForPriceCheck, sellsNothing } from './price-check';
 import { isPaymentReversed, takeBackShares } from '../taken-back';
-import { dateProceeds } from '../trade-day';
 
 type Sharing = { readonly partPayments?: readonly PartPayment[] };
 
@@ -104,26 +97,23 @@ const shareSaleProceeds = saleCommand({
   lookupsOf: listBuyerAccounts,
   allowed: mayKeepBooks,
   rules: [isContracted, somethingIsNew, sharesOnlyWhatCame, costsAreSeenByAnother, gatePricesAreSeenByAnother],
-  decide: ({ id, now, data: { saleId, partPayments } }, sale, known: AssociationLookups & AccountLookups) => {
+  decide: (command, sale, known: AssociationLookups & AccountLookups) => {
+    const { partPayments } = command.data;
     const isFinal = isComplete(sale);
-    const shareId = newId('charge', id);
-    const dueAt = daysAfter(now, getRules(known.association).paymentDueDays);
-    // Proceeds count on the day of the last lot that is shared, and never before earlier proceeds.
-    const date = dateProceeds(withPartPayments(sale, partPayments));
-    const shareFields = { saleId, shareId, dueAt, ...date, ...(isFinal && { isFinal: true as const }) };
-    const keptAdvances = coverKeptAdvances(sale, freeReserve(known.account.state));
-    const shared = { ...shareFields, buyerId: requireContract(sale).buyerId, ...keptAdvances };
+    const dueAt = daysAfter(command.now, getRules(known.association).paymentDueDays);
     const credits = listShares(sale, partPayments).filter((share) => isFinal || isNewShare(sale, share));
     const interested = findInterested(sale, known);
-    const proof = { ...interested, ...(sale.knownBuyer && { needsNoVerifier: true as const }) };
+    const details = {
+      ...(isFinal && { isFinal: true as const }),
+      ...coverKeptAdvances(sale, freeReserve(known.account.state)),
+      ...interested,
+      ...(sale.knownBuyer && { needsNoVerifier: true as const }),
+      ...ifSet({ partPayments }),
+    };
     return accept<JointSaleEvent>(
-      { type: 'SaleProceedsShared', data: { ...shared, ...proof, ...ifSet({ partPayments }) } },
-      ...credits.map((share) => ({
-        type: 'MemberProceedsShared' as const,
-        data: { ...shareFields, ...share, creditId: partId('credit', shareId, share.enterpriseId) },
-      })),
+      ...recordSharing(sale, command, credits, details, dueAt),
       // The person who checked the prices may have delivered goods since.
-      ...askForPriceCheck({ ...sale, ...interested }, id),
+      ...askForPriceCheck({ ...sale, ...interested }, command.id),
     );
   },
 });
