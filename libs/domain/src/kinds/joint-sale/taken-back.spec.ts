@@ -138,6 +138,22 @@ describe('A cancelled sale leaves members nothing, and the association bears its
     cancel(story);
   });
 
+  it.each(['BUYER', 'RESERVE', 'LENDER'] as const)('if members had kept advances from the %s', (advancesFrom) => {
+    const story = new SaleStory({ terms: { advance: '0.5', overpaid: 'KEPT', advancesFrom } }).contracts(100);
+    story.saves(100_00);
+    const corrects = story.delivers(1, 100);
+    const lotId = story.sends(corrects);
+    story.judges(lotId, 0);
+    story.ends().shares();
+    const listBearers = () => [story.owes(exporter), story.balance('reserve'), story.balance('loss')];
+    const borne = { BUYER: [130_00, -100_00, 0], RESERVE: [0, 0, 30_00], LENDER: [0, -100_00, 130_00] };
+    expect(listBearers()).toEqual(borne[advancesFrom]);
+    story.judges(lotId, null);
+    story.delivers(1, 0, { corrects });
+    cancel(story);
+    expect(listBearers()).toEqual([0, -100_00, 0]);
+  });
+
   it('if nobody delivered, and its costs were shared', () => {
     const story = new SaleStory().contracts(100, 100);
     recordTransport(story);
