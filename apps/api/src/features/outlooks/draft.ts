@@ -3,7 +3,7 @@ import { Type, type Static } from '@sinclair/typebox';
 import { Value } from '@sinclair/typebox/value';
 import { upperFirst } from 'es-toolkit';
 import { allCommands, idSchema, objectSchema } from '@jointly/domain';
-import { described, indexBy, named, type AnyCommandDefinition } from '@jointly/kernel';
+import { described, idFieldOf, indexBy, kindOfId, named, type AnyCommandDefinition } from '@jointly/kernel';
 
 const nameSchema = Type.String({ maxLength: 80 });
 
@@ -55,9 +55,9 @@ export function readDraft({ mutation, ids }: DraftInput, about: string): Draft |
   if (!definition || definition.isStep) return undefined;
   const { properties, required = [] } = definition.input;
   // An id begins with its kind. So a draft about "purchase_1" has that id as its `purchaseId`.
-  const [kind] = about.split('_');
-  const impliedIds =
-    required.includes(`${kind}Id`) && Value.Check(idSchema, about) ? [{ field: `${kind}Id`, id: about }] : [];
+  const kind = kindOfId(about);
+  const idField = kind ? idFieldOf(kind) : `${about.split('_')[0]}Id`;
+  const impliedIds = required.includes(idField) && Value.Check(idSchema, about) ? [{ field: idField, id: about }] : [];
   const knownIds = [...impliedIds, ...ids].filter(({ field }) => properties[field]?.type === 'string');
   return { definition, about, ids: Object.fromEntries(knownIds.map(({ field, id }) => [field, id])) };
 }
