@@ -1,7 +1,8 @@
 // Amounts in another currency than the association's, and the rates by which they count in its books.
 import { Type, type Static } from '@sinclair/typebox';
-import { described, named, optional, orThrow, type Decimal } from '@jointly/kernel';
+import { described, isCurrency, named, optional, orThrow, type Decimal, type Refusal } from '@jointly/kernel';
 import { unitPriceSchema } from '../framework/price';
+import { refusal } from '../framework/refusals';
 import { currencySchema, instantSchema, nameSchema, objectSchema } from '../framework/schemas';
 
 const rateSchema = Type.String({
@@ -28,6 +29,10 @@ export const foreignCurrencySchema = named(
 );
 
 export type ForeignCurrency = Static<typeof foreignCurrencySchema>;
+
+/** The schema accepts any three capitals, since events of earlier releases may have such a code. */
+export const unknownCurrencyRefusal = (foreign: ForeignCurrency | undefined, field: string): Refusal | undefined =>
+  foreign && !isCurrency(foreign.currency) ? refusal('UNKNOWN_CURRENCY', { field: `${field}.currency` }) : undefined;
 
 /** Converts an amount in major units to the books' currency. Without a rate, the amount is in that currency already. */
 export const toBookCurrency = (amount: Decimal, exchange: Pick<Exchange, 'rate'> | undefined): Decimal =>

@@ -79,6 +79,14 @@ describe('Founding a consortium', () => {
     expect(story.tries(FoundConsortium, {}).refusal).toBeUndefined();
   });
 
+  it('refuses a currency that does not exist, in a proposal and in a draft', () => {
+    const exchange = { currency: 'ABC', rate: '60', source: 'National Bank' };
+    expect(() => new ConsortiumStory({ exchange, until: 'PROPOSED' })).toThrow(/ISO 4217|UNKNOWN_CURRENCY/);
+    const story = new ConsortiumStory({ until: 'PROPOSED' });
+    const { refusal } = story.tries(DraftStatutes, { statutesVersion: 1, rules: [], exchange });
+    expect(refusal).toMatchObject({ code: 'UNKNOWN_CURRENCY', field: 'exchange.currency' });
+  });
+
   it('ignores an exchange rate that is given for the association’s own currency', () => {
     const exchange = { currency: 'ETB', rate: '60', source: 'By mistake' };
     const story = new ConsortiumStory({ rules: rulesWith({ SHARE_PRICE: '100' }), exchange, until: 'PROPOSED' });

@@ -30,6 +30,7 @@ import { refusal } from '../refusals';
 import { hasDemand, type PurchaseRule } from '../rules/purchase';
 import type { Purchase } from '../state/purchase';
 import { requireTender } from '../state/required-parts';
+import { unknownCurrencyRefusal } from '../../../parts/exchange';
 import { answerFields, invitationFields, mostSuppliers } from './events';
 import {
   canBeOpened,
@@ -76,6 +77,8 @@ export const InviteSuppliers = purchaseCommand({
     noOpenedBids,
     closesInTime,
     areActive,
+    (_purchase, { data: { currencies = [] } }) =>
+      currencies.map((foreign, index) => unknownCurrencyRefusal(foreign, `currencies.${index}`)).find(Boolean),
   ],
   decide: ({ id, data }) =>
     accept({ type: 'SuppliersInvited', data: { tenderId: defineIdKind('tender')(id), ...data } }),

@@ -11,6 +11,13 @@ const confirms = (story: PurchaseStory, offerId: string) =>
 const validPrices = ({ purchase }: PurchaseStory) =>
   [...purchase.offers.values()].filter(({ expired }) => !expired).map(({ tiers }) => tiers[0]?.unitPrice.amount);
 
+it('Suppliers can’t be invited to bid in a currency that does not exist', () => {
+  const currencies = ['EUR', 'EUO'].map((currency) => ({ currency, rate: '60', source: 'National Bank' }));
+  const invitation = { supplierIds: [supplierId], closesAt: daysAfter(morning, 7), delivery: 'Our store', currencies };
+  const { refusal } = new PurchaseStory().close().baseline().tries(commands.InviteSuppliers, invitation);
+  expect(refusal).toMatchObject({ code: 'UNKNOWN_CURRENCY', field: 'currencies.1.currency' });
+});
+
 /** A bid of 80 was entered as 8, and confirmed. */
 function mistyped() {
   const story = new PurchaseStory().close().baseline();

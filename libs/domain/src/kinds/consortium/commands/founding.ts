@@ -33,7 +33,7 @@ import { noSuch } from '../../../framework/refusals';
 import { enterpriseIdSchema, idSchema, objectSchema, optionalFlag, type FieldValues } from '../../../framework/schemas';
 import { consortiumStream, rulePackStream } from '../../../framework/streams';
 import { evidenceSchema } from '../../../parts/evidence';
-import { foreignCurrencySchema } from '../../../parts/exchange';
+import { foreignCurrencySchema, unknownCurrencyRefusal } from '../../../parts/exchange';
 import { consortiumFields, registeredFields, signedFields, statutesRulesSchema, type ConsortiumEvent } from '../events';
 import { listLegalLimits, findRulePack, type PackLookups } from '../packs/packs';
 import { refusal } from '../refusals';
@@ -100,6 +100,7 @@ export const ProposeConsortium = defineCommand<Proposal, ConsortiumState, Lookup
     isNotClusterAgent,
     clusterExists,
     packExists,
+    ({ data }) => unknownCurrencyRefusal(data.exchange, 'exchange'),
     keepsTheLaw,
     endsInTheFuture,
   ],
@@ -151,6 +152,7 @@ export const DraftStatutes = consortiumCommand<AssociationLookups & PackLookups,
     isNotFounded,
     isCurrentVersion,
     namesLawOrNone,
+    (_consortium, { data }) => unknownCurrencyRefusal(data.exchange, 'exchange'),
     (consortium, { data }, known) => lawRefusal({ ...consortium, ...draftedStatutes(consortium, data, known) }),
   ],
   decide: ({ data }, consortium, known) => {
