@@ -187,7 +187,7 @@ export const ContributionCalled = defineEvent(
 
 export const ContributionSettlementRecorded = defineEvent(
   'ContributionSettlementRecorded',
-  'A member’s contribution was paid in full, or is open again because a payment bounced.',
+  'A member’s contribution was paid, written off or taken back, or is open again.',
   { ...ofMember, settled: Type.Boolean() },
 );
 

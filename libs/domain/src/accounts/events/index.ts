@@ -247,7 +247,7 @@ export const ItemDisputed = defineEvent(
 
 export const DebtsPostponed = defineEvent(
   'DebtsPostponed',
-  'A member’s open debts got more time, because the association had been closed.',
+  'A member’s open and written-off debts got more time, because the association had been closed.',
   {
     ...ofAccount,
     closure: described(

@@ -8,7 +8,7 @@ const proposedBy = described(personIdSchema, 'The officer who proposed it. The a
 
 export const debtorsSchema = described(
   Type.Array(objectSchema({ enterpriseId: enterpriseIdSchema, book: optional(idSchema) })),
-  'The members with open debts, each with the consortium that it owes, if it is not the association.',
+  'The members with open or written-off debts, each with the consortium that it owes, if it is not the association.',
 );
 
 export const ArchiveAllowed = defineEvent('ArchiveAllowed', 'Two officers made the archive available.', {});

@@ -182,7 +182,7 @@ export const MemberCostAllocated = defineEvent(
 
 export const SettlementRecorded = defineEvent(
   'SettlementRecorded',
-  'A member’s charge or a supplier’s invoice was paid in full, or is open again.',
+  'A member’s charge or a supplier’s invoice was paid, written off or taken back, or is open again.',
   {
     purchaseId: idSchema,
     itemId: idSchema,

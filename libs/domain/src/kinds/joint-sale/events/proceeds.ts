@@ -137,7 +137,7 @@ export const SaleGainVerified = defineEvent(
 
 export const SaleSettlementRecorded = defineEvent(
   'SaleSettlementRecorded',
-  'A debt of the sale, in either direction, was paid in full or is open again.',
+  'A debt of the sale, in either direction, was paid, written off or taken back, or is open again.',
   {
     ...saleIdField,
     itemId: idSchema,
