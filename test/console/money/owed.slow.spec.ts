@@ -1,5 +1,5 @@
 import { caughtUp } from '../../support/harness/caught-up';
-import { moveClock } from '../../support/harness/client';
+import { moveClock, proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { cheeseDelivered } from '../../support/scenes/cheese';
@@ -90,5 +90,22 @@ test('All pages and fields agree on what a member owes, and on when it is overdu
         expect(text).toMatch(/(You owe|Owes).* 44\.00(?! in dispute| overdue)/);
       }
     }
+  });
+
+  await step('names the credit of a member that is owed money, also to whoever approves a payment', async () => {
+    const payment = { party: { kind: 'MEMBER', id: enterpriseId }, direction: 'IN', paidAt: '2026-05-30T08:00:00Z' };
+    const enter = (amount: number) =>
+      by.treasurer.does(
+        'enterPayments',
+        { payments: [{ ...payment, amount: birr(amount), reference: `No. ${amount}` }] },
+        proposals,
+      );
+    await by.coordinator.does('decide', verdict(await enter(50)));
+    await enter(1);
+    await caughtUp(server);
+    for (const text of await readPages()) expect(text).toMatch(/(a credit of|Is owed) 6\.00/);
+    const [officer] = await signIn(server, village, [by.coordinator]);
+    await officer.goto(`${server.url}/village/money/confirm`);
+    expect(await officer.locator('main').innerText()).toContain('Is owed 6.00');
   });
 });

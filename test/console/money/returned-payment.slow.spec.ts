@@ -79,6 +79,7 @@ test('A payment that the bank returns leaves its bill late', async () => {
     expect(await open(coordinator, 'money/confirm')).toContain(
       'Returned by the bank: Yes. Its bills keep their due dates.',
     );
+    expect(await read(coordinator)).toMatch(/less payments sent: [-−]30\.00/);
     await coordinator.getByRole('row').filter({ hasText: 'Reversal' }).getByRole('checkbox').check();
     await send(coordinator, 'Approve selected');
     expect(await open(treasurer, `money/items/${await findItemId('DUES')}`)).toContain('20 days overdue');
@@ -104,6 +105,23 @@ test('A payment that the bank returns leaves its bill late', async () => {
     const { id } = accountItems.nodes.find(({ reference }: { reference: string }) => reference === 'Cheque 8');
     await by.treasurer.does('reverseItem', { itemId: id, reason: 'Typed twice' });
     expect(await open(coordinator, 'money/confirm')).toContain('Returned by the bank: No, our mistake.');
+  });
+
+  await step('the total to approve has money that went back, and no mistake that is withdrawn', async () => {
+    const [mistake, refund] = [7, 5].map((amount) => ({ ...cheque, amount: birr(amount), reference: `No. ${amount}` }));
+    for (const payment of [mistake, { ...refund, direction: 'OUT' }])
+      await approve('enterPayments', { payments: [payment] });
+    await caughtUp(server);
+    const { accountItems } = await by.treasurer.ask('{ accountItems(first: 20) { nodes { id reference datedAt } } }');
+    const find = (wanted: string) =>
+      accountItems.nodes.find(({ reference }: { reference: string }) => reference === wanted);
+    await by.treasurer.does('reverseItem', {
+      itemId: find('No. 7').id,
+      datedAt: find('No. 7').datedAt,
+      reason: 'A typo',
+    });
+    await by.treasurer.does('reverseItem', { itemId: find('No. 5').id, reason: 'It came back' });
+    expect(await open(coordinator, 'money/confirm')).toMatch(/less payments sent: [-−]25\.00/);
   });
 
   await expectSoundLog(server, 'village');

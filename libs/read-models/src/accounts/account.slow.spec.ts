@@ -1,6 +1,7 @@
-import { accountStream, CancelBulkPurchase, PostObligation, RecordAssetCost } from '@jointly/domain';
+import { accountStream, CancelBulkPurchase, PostObligation, RecordAssetCost, WithdrawUse } from '@jointly/domain';
 import {
   AssetStory,
+  custodian,
   etb,
   idIn,
   january,
@@ -54,6 +55,21 @@ describe('A member’s statement', () => {
       ['REVERSAL', 9_600, 9_600],
     ]);
     expect(entries[0]!.actionId).toBe(story.id);
+  });
+
+  it('lists the withdrawal of a bill that was written off, which leaves the balance as it was', async () => {
+    const story = new AssetStory();
+    const bookingId = story.uses(1, tomorrow(8), tomorrow(10));
+    story.wait(100 * 24).writeOff(first, Object.keys(story.openOn(first))[0]!);
+    story.does(WithdrawUse, { ...story.naming(bookingId), reason: 'It never happened.' }, custodian);
+    const { entries } = await lookAt(story, ({ accounts }) =>
+      accounts.statement(first, { first: 9 }, { withRecoveries: true }),
+    );
+    expect(entries.map(({ kind, amount, recovered }) => [kind, amount.minor, recovered?.minor])).toEqual([
+      ['CHARGE', 400_00, undefined],
+      ['WRITE_OFF', -400_00, undefined],
+      ['CORRECTION', 0, 400_00],
+    ]);
   });
 
   it('comes in pages and holds nobody else’s lines', async () => {

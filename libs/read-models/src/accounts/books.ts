@@ -37,9 +37,9 @@ export function enterIntoBooks(event: EventOfType<'ItemPosted' | 'ItemRedated'>,
   if (recovery) tables.recoveries.append({ book, at, datedAt, belongsAt, day, ...ofItem, ...recovery });
 }
 
-/** If a member pays 170 and its balance falls by only 120, the other 50 had been written off. */
+/** If a payment or a credit note of 170 lowers a member's balance by only 120, the other 50 had been written off. */
 function findRecovery({ kind, party, amount, lines }: EventOfType<'ItemPosted'>['data']) {
-  if (kind !== 'PAYMENT' || party.kind !== 'MEMBER') return undefined;
+  if (kind === 'WRITE_OFF' || kind === 'TRANSFER' || party.kind !== 'MEMBER') return undefined;
   const account = `party:${party.id}`;
   const minor = lines.find((line) => line.account === account)?.minor ?? 0;
   return minor === amount.minor ? undefined : { account, minor, recovered: minor - amount.minor };

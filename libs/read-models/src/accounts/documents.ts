@@ -86,7 +86,7 @@ export const statementLineShape = defineDocument('StatementLine', 'A line of an 
   amount: described(moneySchema, 'The amount. A charge raises what a member owes, a payment lowers it.'),
   recovered: optional(
     moneySchema,
-    'For a payment of written-off bills: that part, which is not in `amount`. It has the opposite sign of the payment. Null for other lines.',
+    'For a payment or a correction of written-off bills: that part, which is not in `amount`. It is above zero if less stays written off of what the member owed. Null for other lines.',
   ),
   balance: described(moneySchema, 'What the party owes after it. Negative if it has credit.'),
 });

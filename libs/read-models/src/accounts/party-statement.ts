@@ -16,7 +16,7 @@ export interface StatementRequest extends InBook {
    * accounting dates implies it.
    */
   readonly byDate?: boolean;
-  /** Whether to list payments that only recovered what was written off, and so left the balance as it was. */
+  /** Whether to list payments and corrections that only changed what was written off, and so left the balance as it was. */
   readonly withRecoveries?: boolean;
 }
 

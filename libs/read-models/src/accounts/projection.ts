@@ -61,7 +61,7 @@ function retitleItems({ type, data }: Recorded<BatchEvent>, { items, retitledBat
 /** The read model of accounts: every item with its history, and every entry in the books. */
 export const accounts = defineProjection({
   name: 'accounts',
-  foldVersion: 42,
+  foldVersion: 43,
   categories: ['account', 'association', 'financialYears', 'batch'],
   // This gives the fold `after`, the state of an account after its event.
   aggregates: [account],

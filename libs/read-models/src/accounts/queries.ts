@@ -162,6 +162,13 @@ export class AccountQueries {
       .execute();
   }
 
+  /** By how much a party's account is in its favour, in minor units. */
+  async credit(party: string, book: string | null = null): Promise<number> {
+    const total = this.reader.from('monthTotals', { book, account: `party:${party}`, month: allTime });
+    const balance = (await total.select('minor').executeTakeFirst())?.minor ?? 0;
+    return Math.max(0, -balance);
+  }
+
   /** The debts of a party, in all books, that are overdue or of which something was written off. */
   async unpaidBills(party: string, now: Instant): Promise<ItemDocument[]> {
     const clock = await this.dueClock(now);

@@ -32,9 +32,9 @@ export interface EntryRow extends DatedRow {
   readonly correctsDay: 0 | 1;
 }
 
-/** A payment's line on its party's account, if it changes what is written off. Its `minor` can be zero. */
+/** A posting's line on its party's account, if it changes what is written off. Its `minor` can be zero. */
 export interface RecoveryRow extends Omit<EntryRow, 'originalId' | 'fee'> {
-  /** The part of the payment that is not in `minor`. It is below zero if the payment is reversed. */
+  /** The part of the posting that is not in `minor`. It is below zero if a payment is reversed. */
   readonly recovered: number;
 }
 

@@ -44,7 +44,7 @@ export const tables = {
       ['association', 'book', 'originalId'],
     ],
   }),
-  /** A payment of a written-off bill lowers the loss, and not the party's balance. Statements show it all the same. */
+  /** Paying or correcting a written-off bill changes the loss, and not the party's balance. Statements show it all the same. */
   recoveries: rows<RecoveryRow>({
     columns: [
       'book',

@@ -50,7 +50,10 @@ class StatementArgs extends BookPageArgs {
   @OptionalArg(Boolean, 'True to begin with the latest line.')
   latestFirst?: boolean | null;
 
-  @OptionalArg(Boolean, 'True to list also payments that only recovered what was written off. Their `amount` is zero.')
+  @OptionalArg(
+    Boolean,
+    'True to list also payments and corrections that only changed what was written off. Their `amount` is zero.',
+  )
   withRecoveries?: boolean | null;
 }
 

@@ -9,7 +9,7 @@ import {
   enterpriseShape,
 } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { flatMapAsync, sortBy } from 'es-toolkit';
+import { flatMapAsync, mapValues, sortBy } from 'es-toolkit';
 import { badInput } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { upToPage, type ListPage } from '../../core/lists/paging';
@@ -84,6 +84,7 @@ export const owedShape = defineDocument('Owed', 'What a member owes in one book.
   open: described(moneySchema, 'The open amounts of all its bills, also of disputed ones. Its credit is not deducted.'),
   overdue: described(moneySchema, 'The part that is overdue and not disputed.'),
   disputed: described(moneySchema, 'The part that is in an open dispute.'),
+  credit: described(moneySchema, 'What it is owed: the balance of its account if that is in its favour, or else zero.'),
 });
 
 /** What an enterprise owes to the association's own book. Null for viewers who may not see its account. */
@@ -97,6 +98,7 @@ export const owedBy = defineField(enterpriseShape, 'owed', {
     const [debts] = await models.accounts.owed(models.clock.now(), id);
     const { open = 0, overdue = 0, disputed = 0 } = debts ?? {};
     const { currency } = await requireAssociation(models);
-    return { open: money(open, currency), overdue: money(overdue, currency), disputed: money(disputed, currency) };
+    const credit = await models.accounts.credit(id);
+    return mapValues({ open, overdue, disputed, credit }, (minor) => money(minor, currency));
   },
 });

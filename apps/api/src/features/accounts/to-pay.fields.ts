@@ -76,6 +76,7 @@ async function describeAmountToPay(bills: readonly Item[], models: ReadModels) {
         ({ overduePart, open }) => (overduePart ?? open).minor,
       ),
       disputed: addUp(bills.filter(({ disputeId }) => disputeId)),
+      credit: money(await models.accounts.credit(partyId, bookId), billed.currency),
     },
     entered: addUp(undisputed, (bill) => bill.open.minor - getRemainder(bill)),
     dueAt: dueNext.flatMap((bill) => findDeadline(bill) ?? []).toSorted()[0],

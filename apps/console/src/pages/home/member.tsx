@@ -31,9 +31,9 @@ import { loadTaskCards } from './task-cards';
 
 const document = graphql(`
   query MemberHome($firm: ID!) {
-    latest: memberStatement(partyId: $firm, first: 1, orderBy: DATE, descending: true) {
-      nodes {
-        balance {
+    enterprise(id: $firm) {
+      owed {
+        credit {
           amount
           currency
         }
@@ -86,7 +86,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm, forms: Suggeste
       {await loadRecordedPartsNotice(visit, firm, waiting)}
       <EnteredUses uses={await loadEnteredUses(visit, firm)} />
       {await loadSuggestions(visit, firm, isBusy)}
-      <Credit balance={(await visit.query(document, { firm: firm.id })).latest?.nodes[0]?.balance} />
+      <Credit of={(await visit.query(document, { firm: firm.id })).enterprise?.owed} />
       {await loadOwnResults(visit, firm, isBusy)}
       {followsClusters(visit) && (await loadClusters(visit))}
     </>,

@@ -18,7 +18,7 @@ import { loadClusters } from '../../parts/pickers/clusters';
 import { RecordCard, loadRecord } from '../../parts/members/record';
 import { Phone } from '../../parts/members/phone';
 import { withHeader } from '../../parts/page-content';
-import { OwedParts } from '../../parts/money/owed';
+import { CreditBadge, OwedParts } from '../../parts/money/owed';
 import { loadUsualPeriod } from '../../parts/results/usual-period';
 import { Erase } from './erase';
 
@@ -111,7 +111,17 @@ function Figures({ enterprise, periodName }: EnterpriseProps & { readonly period
   if (!owed && !results) return null;
   return (
     <Stats>
-      {owed && <Stat label={t('people.members.owes')} value={owed.open} note={<OwedParts of={owed} />} />}
+      {owed && (
+        <Stat
+          label={t('people.members.owes')}
+          value={owed.open}
+          note={
+            <>
+              <OwedParts of={owed} /> <CreditBadge of={owed} />
+            </>
+          }
+        />
+      )}
       {results && (
         <Stat {...chooseLeadingSaving(visit, results, t('saving.saved'))} note={periodName} isSaved>
           <Estimate of={results} />

@@ -11,7 +11,7 @@ import { currentMandates } from '../../parts/members/current-mandates';
 import { listTicks } from '../../parts/members/record-in-brief';
 import { Phone } from '../../parts/members/phone';
 import { membersPage } from './header';
-import { owedFields, OwedParts } from '../../parts/money/owed';
+import { CreditBadge, owedFields, OwedParts } from '../../parts/money/owed';
 
 /**
  * The size of a page is fixed, since 100 members with all their figures would cost more than a request may. A member's
@@ -236,7 +236,12 @@ const figureColumns = ({ t, format, linkTo }: MemberVisit, period = ''): FigureC
   owed: {
     label: t('people.members.owes'),
     value: ({ owed }) => owed?.open ?? '–',
-    note: ({ owed }) => owed && <OwedParts of={owed} />,
+    note: ({ owed }) =>
+      owed && (
+        <>
+          <OwedParts of={owed} /> <CreditBadge of={owed} />
+        </>
+      ),
     place: 'key',
   },
 });

@@ -11,6 +11,7 @@ const birr = (amount: string) => ({ amount, currency: 'ETB' });
 describe('The history of an account', () => {
   it.each([
     ['PAYMENT_IN', ['-120', '50', '0'], ['Written-off amount recovered 50 170', 'You paid -170 0']],
+    ['CORRECTION', ['0', '400', '0'], ['Write-off corrected 400 400', 'Correction -400 0']],
     ['REVERSAL', ['120', '-50', '120'], ['Entry cancelled 170 170', 'Written off again -50 120']],
   ] as const)('has the whole amount of a %s of a written-off bill', (kind, [amount, recovered, balance], rows) => {
     const line = { ...entry('payment', amount), kind, recovered: birr(recovered), balance: birr(balance) };
@@ -40,6 +41,16 @@ describe('The history of an account', () => {
       (row) => `${entryName(translatorFor('en'), row, { isOwn: true })} ${row.amount.amount} ${row.balance.amount}`,
     );
     expect(rows.slice(1)).toEqual(['Write-off corrected 120 120', 'You paid -120 0']);
+  });
+
+  it('adds up what the steps of a correction take off a write-off', () => {
+    const steps = ['30', '20'].map((amount, index) => ({
+      ...entry(`charge_b_${index + 1}`, '0'),
+      recovered: birr(amount),
+    }));
+    expect(withJoinedSteps([...steps, entry('charge_b_3', '-5')])).toMatchObject([
+      { amount: birr('-5'), recovered: birr('50') },
+    ]);
   });
 
   it('says that a bill was lowered by a dispute', () => {

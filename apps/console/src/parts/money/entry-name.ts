@@ -2,7 +2,7 @@
 import type { NameIn, Translate } from '@jointly/languages';
 import { joinWithCommas } from '../../texts/join';
 import type { MemberVisit } from '../../visit';
-import { isAboveZero, isZero, plus, subtract } from './amounts';
+import { isAboveZero, plus, subtract, unlessZero } from './amounts';
 import type { Money } from '../../texts/formatter';
 
 interface Entry {
@@ -19,7 +19,7 @@ interface Entry {
     readonly undoes?: { readonly id: string; readonly kind?: string } | null;
   } | null;
   readonly amount: Money;
-  /** The part of a payment that had been written off. After `withRecoveriesApart`, it marks the entry of that part. */
+  /** The part of a payment or a correction that had been written off. After `withRecoveriesApart`, it marks the entry of that part. */
   readonly recovered?: Money | null;
 }
 
@@ -35,6 +35,7 @@ export function entryName(
 ): string {
   if (correctsDay) return t(item?.kind === 'WRITE_OFF' ? 'money.writeOffCorrected' : 'money.dateCorrected');
   if (isOwn && item?.undoes?.kind === 'WRITE_OFF') return t('money.writeOffCancelled');
+  if (recovered && kind === 'CORRECTION') return t('money.writeOffCorrected');
   if (recovered) return t(isAboveZero(recovered) ? 'money.recovered' : 'money.writtenOffAgain');
   if (isOwn && item?.isReturned) return t('money.returnedByBank');
   if (item?.isOutlay && kind === 'CREDIT') return t('money.outlay');
@@ -76,6 +77,11 @@ export const countedFrom = (
   item: { readonly countedAt: string | null } | null,
 ) => item?.countedAt && t('money.evidence.countedFrom', { day: format.day(item.countedAt) });
 
+const add = (first: Money, second?: Money | null): Money => ({
+  ...first,
+  amount: plus(first.amount, second?.amount ?? '0'),
+});
+
 /**
  * A later entry can change what a payment has recovered, for example if the write-off is withdrawn. That is booked on
  * the payment's day. This joins the payment and its correction.
@@ -92,16 +98,18 @@ export function withCorrectedRecoveries<Line extends Entry & { readonly balance:
       joined.push(entry);
       continue;
     }
-    const add = (to?: Money | null) => ({ ...entry.amount, amount: plus(to?.amount ?? '0', entry.amount.amount) });
-    const recovered = isZero(add(payment.recovered)) ? null : add(payment.recovered);
-    joined[joined.length - 1] = { ...payment, amount: add(payment.amount), recovered, balance: entry.balance };
+    const sums = {
+      amount: add(entry.amount, payment.amount),
+      recovered: unlessZero(add(entry.amount, payment.recovered)),
+    };
+    joined[joined.length - 1] = { ...payment, ...sums, balance: entry.balance };
   }
   return joined;
 }
 
 /**
- * Shows a payment in full, and what it recovered as an entry of its own. A payment of 170 that lowered the balance by
- * 120 becomes +50 and -170. The entry that raises the balance comes first, so that no credit appears in between.
+ * Shows a payment or a correction in full, and what it recovered as an entry of its own. A payment of 170 that lowered
+ * the balance by 120 becomes +50 and -170. The entry that raises the balance comes first, so that no credit appears.
  * @param entries the earliest first
  */
 export function withRecoveriesApart<Line extends Entry & { readonly balance: Money }>(
@@ -136,8 +144,9 @@ export function withJoinedSteps<AccountEntry extends Entry>(entries: readonly Ac
   for (const entry of entries) {
     const previousEntry = joined.at(-1);
     if (previousEntry && isOneCorrection(previousEntry, entry)) {
-      const amount = { ...entry.amount, amount: plus(previousEntry.amount.amount, entry.amount.amount) };
-      joined[joined.length - 1] = { ...entry, item: previousEntry.item, amount };
+      const { item, amount, recovered } = previousEntry;
+      const recovery = recovered && { recovered: unlessZero(add(recovered, entry.recovered)) };
+      joined[joined.length - 1] = { ...entry, item, amount: add(amount, entry.amount), ...recovery };
     } else {
       joined.push(entry);
     }

@@ -2,9 +2,8 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Badge, Notice } from '../../components';
-import type { Money } from '../../texts/formatter';
 import { useVisit } from '../../visit';
-import { isAboveZero, withoutSign } from './amounts';
+import { isAboveZero } from './amounts';
 
 export const owedFields = graphql(`
   fragment OwedFields on Owed {
@@ -20,16 +19,29 @@ export const owedFields = graphql(`
       amount
       currency
     }
+    credit {
+      amount
+      currency
+    }
   }
 `);
 
 export type Owed = ResultOf<typeof owedFields>;
 
-/** Tells a member of its credit, if the balance of its account with the association is below zero. */
-export function Credit({ balance }: { readonly balance: Money | undefined }) {
+type CreditProps = { readonly of: Pick<Owed, 'credit'> | null | undefined };
+
+/** Tells a member of its credit with the association. */
+export function Credit({ of: owed }: CreditProps) {
   const { t, format } = useVisit();
-  if (!balance?.amount.startsWith('-')) return null;
-  return <Notice>{t('money.myCredit', { amount: format.money(withoutSign(balance)) })}</Notice>;
+  if (!owed || !isAboveZero(owed.credit)) return null;
+  return <Notice>{t('money.myCredit', { amount: format.money(owed.credit) })}</Notice>;
+}
+
+/** Tells officers of a member's credit, beside what it owes. */
+export function CreditBadge({ of: owed }: CreditProps) {
+  const { t, format } = useVisit();
+  if (!owed || !isAboveZero(owed.credit)) return null;
+  return <Badge>{t('people.members.isOwed', { amount: format.exact(owed.credit) })}</Badge>;
 }
 
 /** Says how much of the amount is overdue, and how much is in dispute. */

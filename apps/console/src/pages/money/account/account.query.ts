@@ -1,4 +1,4 @@
-// What a member's own money page loads: its open bills, its balance, and one page of the entries on its account.
+// What a member's own money page loads: its open bills, its credit, and one page of the entries on its account.
 import { graphql, type ResultField, type ResultRow } from '../../../api/graphql';
 import { noticeFields } from './notice.query';
 
@@ -13,6 +13,12 @@ export const accountDocument = graphql(
         }
       }
       enterprise(id: $firm) {
+        owed {
+          credit {
+            amount
+            currency
+          }
+        }
         bills {
           id
           isOutlay
@@ -58,14 +64,6 @@ export const accountDocument = graphql(
           }
           book {
             id
-          }
-        }
-      }
-      latest: memberStatement(partyId: $firm, first: 1, orderBy: DATE, descending: true) {
-        nodes {
-          balance {
-            amount
-            currency
           }
         }
       }

@@ -39,7 +39,7 @@ import { loadOwnSplits } from '../../../parts/splits/own';
 export async function account(visit: MemberVisit, firm: Firm): Promise<PageContent> {
   const { t, linkAs, address } = visit;
   const variables = { firm: firm.id, first: 25, after: address.searchParams.get('after') || null };
-  const { consortia, enterprise, latest, memberStatement } = await visit.query(accountDocument, variables);
+  const { consortia, enterprise, memberStatement } = await visit.query(accountDocument, variables);
   const bills = enterprise?.bills ?? [];
   const payments = await loadToPay(visit, firm.id);
   const billsByOutcome = groupBy(bills, ({ paymentNotice: notice }) => `${notice?.status} ${notice?.reason}`);
@@ -75,7 +75,7 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
           <EmptyState icon="check" title={t('money.empty.payables')} />
         </Card>
       )}
-      <Credit balance={latest?.nodes[0]?.balance} />
+      <Credit of={enterprise?.owed} />
       {payments.map((payment) => (
         <>
           <PayTo of={payment} />

@@ -8,11 +8,20 @@ import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
 import { joinWithCommas } from '../../../texts/join';
 import { useVisit, keepsBooks, type MemberVisit } from '../../../visit';
-import { getNewValue } from '../../../parts/approvals/proposal';
 import { changeFields, ChangesInBrief } from '../../../parts/approvals/changes';
 import { recordFields, RecordInBrief } from '../../../parts/members/record-in-brief';
 import { withHeader } from '../../../parts/page-content';
 import { doubtFields, Related } from './doubts';
+import {
+  getEnteredValue,
+  getKind,
+  givesCredit,
+  hasField,
+  isPaidIn,
+  isPaidOut,
+  movesMoney,
+  signedAmount,
+} from './waiting-entry';
 import { describeEffect, effectFields } from './effect';
 import { RejectForm } from '../../../parts/approvals/decisions';
 import { getTransferSign, nameChangedAccount } from './transfer';
@@ -20,6 +29,7 @@ import { nameTaxTransfer } from '../till';
 import { findActionPage, findPaidSale } from '../ticking/action-page';
 import { findSharedOrigin, OriginOfAll, OriginOfRow, type SharedOrigin } from './origin';
 import { subtract, isAboveZero } from '../../../parts/money/amounts';
+import { CreditBadge } from '../../../parts/money/owed';
 import { noReference } from '../../../parts/money/reference';
 
 const document = graphql(
@@ -42,6 +52,10 @@ const document = graphql(
           name
           ...RecordFields
           owed {
+            credit {
+              amount
+              currency
+            }
             open {
               amount
               currency
@@ -69,30 +83,6 @@ const document = graphql(
 );
 
 type Entry = ResultRow<typeof document, 'proposals'>;
-
-/** Returns the value that was entered in a field, untranslated, such as "OUT". Undefined if there is no such field. */
-const getEnteredValue = ({ changes }: Entry, field: string) => getNewValue(changes ?? [], field)[0]?.text;
-
-const hasField = ({ changes }: Entry, name: string): boolean => Boolean(changes?.some(({ field }) => field === name));
-
-/** Returns the real kind of an entry. The kind of its proposal is always `PAYMENT`, even for a write-off. */
-const getKind = (entry: Entry) =>
-  getEnteredValue(entry, 'kind') as 'PAYMENT' | 'INCOME' | 'EXPENSE' | 'WRITE_OFF' | 'TRANSFER' | 'REVERSAL';
-
-/** Whether the entry is a payment, an income or an expense, which show on the bank statement or in the cash box. */
-const movesMoney = (entry: Entry): boolean => ['PAYMENT', 'INCOME', 'EXPENSE'].includes(getKind(entry));
-
-const isPaidOut = (entry: Entry): boolean => movesMoney(entry) && getEnteredValue(entry, 'direction') === 'OUT';
-
-const isPaidIn = (entry: Entry): boolean => getKind(entry) === 'PAYMENT' && !isPaidOut(entry);
-
-/** Whether the entry is a write-off, a loan or an advance. Loans and advances are payouts that name a joint action. */
-const givesCredit = (entry: Entry): boolean =>
-  getKind(entry) === 'WRITE_OFF' || (isPaidOut(entry) && hasField(entry, 'action'));
-
-/** The amount, below zero if it is paid out. */
-const signedAmount = (entry: Entry): Money | null =>
-  entry.amount && isPaidOut(entry) ? { ...entry.amount, amount: `-${entry.amount.amount}` } : entry.amount;
 
 /** Describes what a transfer changes in its two accounts, such as "−50.00 in the bank, +50.00 in cash". */
 function describeTransfer(visit: MemberVisit, entry: Entry): string {
@@ -122,9 +112,7 @@ export async function confirm(visit: MemberVisit, actionId?: string): Promise<Pa
   const { t, format, linkTo } = visit;
   const proposals = (await visit.query(document)).proposals ?? [];
   const entries = proposals.filter(({ kind }) => kind === 'PAYMENT');
-  // The total is compared with the bank statement, so it has only new payments. A correction moves no money.
-  const newPayments = entries.filter((entry) => movesMoney(entry) && !entry.doubts?.replaces);
-  const total = sumValues(newPayments.map(signedAmount)) as Money | undefined;
+  const total = sumValues(entries.filter(movesMoney).map(signedAmount)) as Money | undefined;
   // A viewer who keeps no books approves in place of an officer, unless the entries are in a consortium's book.
   const standsInForOfficer = !keepsBooks(visit) && !entries.some((entry) => hasField(entry, 'book'));
   // After a buyer's payment is approved, the page of its sale comes next, since the members are paid there.
@@ -278,7 +266,7 @@ function Owed({ entry }: { readonly entry: Entry }) {
   const { open, overpaid } = owed;
   return (
     <div>
-      {t('money.confirm.owes', { amount: format.exact(open) })}{' '}
+      {t('money.confirm.owes', { amount: format.exact(open) })} <CreditBadge of={entry.enterprise?.owed} />{' '}
       {isAboveZero(overpaid) && (
         <Badge tone="bad">{t('money.cash.overpaid', { amount: format.exact(overpaid) })}</Badge>
       )}
