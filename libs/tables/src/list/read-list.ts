@@ -103,6 +103,7 @@ function readTables<Meaning extends string, Value, Known, Summary>(
   const takenLines = tables.flatMap(({ lines }) => lines.filter(({ value }) => value !== undefined));
   const summary = kind.check?.(takenLines as TakenLine<Meaning, Value>[], list.known, report);
   const summedTables = tables.map((table) => setAmounts(table, kind.sums?.(table, list.known)));
+  if (!report.isUnattended) markIgnoredAsUnused(tables);
   if (report.faults.length === 0) {
     noteUnusedColumns(kind, tables);
     checkTotals(
@@ -140,6 +141,11 @@ function setAmounts(table: ListTable<string>, sums: Sums<string> | undefined) {
   for (const line of table.leftOut) Object.assign(line, asLeftOut);
   for (const line of listAllLines(table)) line.amount = findAmount(line, sums);
   return { table, sums };
+}
+
+/** A preview shows ignored columns as unused. Call this once the rows are read, so that an import reads them alike. */
+function markIgnoredAsUnused(tables: readonly ListTable<string>[]): void {
+  for (const table of tables) for (const index of table.ignoredColumns) table.assign(index);
 }
 
 /** A row of separators or dashes has no content. */

@@ -24,6 +24,11 @@ export class ListTable<Meaning extends string> implements FoundTable<Meaning> {
   constants: Readonly<Partial<Record<string, string>>> = {};
   /** The meanings whose columns were picked without a question. See `ListKind.pickColumns`. */
   readonly picked = new Set<Meaning>();
+  /**
+   * The indexes of the columns that the person answered to ignore. They keep their meanings while the rows are read,
+   * since an ignored guest's share still counts in a row's sum.
+   */
+  readonly ignoredColumns: number[] = [];
   /** Whether the person has yet to say how a group of rows is read. See groups.ts. */
   hasOpenGroup = false;
   lines: ListLine<Meaning>[];

@@ -25,7 +25,6 @@ import { rowReader } from './rows';
 import { sums } from './sums';
 import { turnOnRequest } from './turned';
 import { joinUnitRow } from './unit-row';
-import { listIgnoredColumns } from './unknown-columns';
 
 /** A program sees no warnings, so it has to agree that a sheet or a table is not read. */
 function askAboutUnread(report: Report, { isPreview }: PastActionsKnown): void {
@@ -56,12 +55,7 @@ export const pastActions: ListKind<Meaning, ActionLine, PastActionsKnown, readon
   isUnattended: ({ isPreview }) => !isPreview,
   couldMean,
   rowReader,
-  sums(table, known) {
-    const sumsOfTable = sums(table, known);
-    // An ignored column is shown as unused only now that all rows are read, so that the import reads them alike.
-    if (known.isPreview) for (const index of listIgnoredColumns(table)) table.assign(index);
-    return sumsOfTable;
-  },
+  sums,
   // Rows with the same shape were read alike, so the person checks only one of them.
   shapeOf: ({ value: { head, whole, parts } }) =>
     [head.kind, head.isSharedCost, Object.keys(whole), Object.keys(parts[0] ?? {})].join(' '),

@@ -24,11 +24,6 @@ export function requireOwner(owner: Part | undefined): Part {
   return owner;
 }
 
-const ignoredByTable = new WeakMap<Table, number[]>();
-
-/** Lists the columns with figures that the person's answers ignore. They keep the meaning `share` while rows are read. */
-export const listIgnoredColumns = (table: Table): number[] => ignoredByTable.get(table) ?? [];
-
 /** Returns the function that asks whose or what a column is. */
 function columnIdentifier(table: Table, known: PastActionsKnown, readHeading: ReturnType<typeof headingSplitter>) {
   const fields = figureMeanings.filter((meaning) => !table.columns[meaning]);
@@ -70,13 +65,11 @@ export function settleUnknownColumns(table: Table, known: PastActionsKnown): Mem
     return isDoubtful && !holdsMeasure(table, table.headingOf(index)) ? '' : measure;
   }
   const memberColumns: MemberColumn[] = [];
-  const ignored: number[] = [];
   for (const index of table.columnsFor('share', 'outlay')) {
     const answer = identifyColumn(index);
     if (typeof answer !== 'string') memberColumns.push({ index, measure: readMeasure(index), owner: answer });
     else if (answer !== 'IGNORE') table.assign(index, answer);
-    else if (readHeading(index).answer === 'IGNORE') ignored.push(index);
+    else if (readHeading(index).answer === 'IGNORE') table.ignoredColumns.push(index);
   }
-  ignoredByTable.set(table, ignored);
   return memberColumns;
 }
