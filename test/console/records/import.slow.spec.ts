@@ -4,7 +4,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { download, flawsOf } from '../browser/browser';
-import { confirmColumns, openTask, signIn, updatePreview } from '../driver';
+import { confirmColumns, editRow, openTask, signIn, updatePreview } from '../driver';
 import { HttpPage } from '../driver/http-page';
 import { press } from './record-form';
 
@@ -114,6 +114,31 @@ test('Two officers enter last year from a spreadsheet', async () => {
     await press(coordinator, 'Send 1 action for approval');
     await coordinator.getByText('Your list of 1 action is entered.').waitFor();
   });
+
+  await step(
+    'a record that is entered after the preview leads to a question, and another title adds the row',
+    async () => {
+      const listSugar = (kilograms: number) => [
+        headings,
+        `2.8.2025;Purchase;Sugar;Mill;kg;8.00;10.00;${kilograms};;;;;`,
+      ];
+      await preview(listSugar(5));
+      await village.by.treasurer.does('importPastActions', {
+        text: listSugar(3).join('\n'),
+        choices: { answers: [{ question: 'CELLS', answer: 'QUANTITIES' }] },
+      });
+      await caughtUp(server);
+      await press(coordinator, 'Send 1 action for approval');
+      const text = await coordinator.getByRole('main').innerText();
+      expect(text).not.toMatch(/RECORD:|KEEP/);
+      expect(text).toMatch(/Nothing is imported yet[^]*If this is another action, change its title/);
+      await editRow(coordinator, 2);
+      await coordinator.getByLabel('Cell C2').fill('Sugar, second sack');
+      await updatePreview(coordinator);
+      await press(coordinator, 'Send 1 action for approval');
+      await coordinator.getByText('Your list of 1 action is entered.').waitFor();
+    },
+  );
 
   await step('an app’s export gives shares and payers, and its repayment is left out', async () => {
     const exported = [

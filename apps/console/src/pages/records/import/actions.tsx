@@ -54,6 +54,7 @@ function EarlierRecord({ of: { status, recordedAction, question, row } }: Props)
           options={{ KEEP: t('recorded.import.keep'), ...(canBeSent && { SEND: t('recorded.import.replace') }) }}
         />
       )}
+      {status === 'DIFFERENT' && <p>{t('recorded.import.otherAction')}</p>}
     </>
   );
 }
