@@ -21,9 +21,9 @@ test('A member splits a ride and the ride back, and officers see the right figur
     verdict(await by.coordinator.does('changeRules', { membersMayStart: true }, proposals)),
   );
 
-  async function sendRide(paid = '120') {
+  async function sendRide(paid = '120', title = 'Taxi') {
     await payer.goto(`${home}/splits/new`);
-    await fill(payer, { 'What did you buy': 'Taxi', 'I paid': paid, 'Pay me at': '0911' });
+    await fill(payer, { 'What did you buy': title, 'I paid': paid, 'Pay me at': '0911' });
     for (const name of ['Presser 1', 'Presser 2']) await payer.getByRole('checkbox', { name, exact: true }).check();
     await payer.getByText('Unequal shares').click();
     await fill(payer, { 'Tax included': '20' });
@@ -44,6 +44,8 @@ test('A member splits a ride and the ride back, and officers see the right figur
 
   await step('a repeat is refused, or saved on request', async () => {
     await sendRide('120.00');
+    expect(await read()).toContain('entered already');
+    await sendRide('120', 'TAXI');
     expect(await read()).toContain('entered already');
     await sendRide();
     await payer.getByLabel('Yes, save a second one').check();

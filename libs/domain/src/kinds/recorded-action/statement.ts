@@ -160,7 +160,8 @@ export interface RecordChange {
 
 type Identity = Pick<RecordStatement, 'kind' | 'happenedAt' | 'title' | 'supplierId' | 'partyName' | 'reference'>;
 
-const withoutSpelling = (text = ''): string => text.normalize('NFKC').toLowerCase().replaceAll(/\s+/g, '');
+/** Makes texts equal that differ only in capitals and spaces, such as "Olive oil" and "OLIVEOIL". */
+export const withoutSpelling = (text = ''): string => text.normalize('NFKC').toLowerCase().replaceAll(/\s+/g, '');
 
 /** What the ids of records of this kind start with, such as "recorded_sale". */
 export const recordPrefixOf = (kind: Identity['kind']): string =>

@@ -8,6 +8,7 @@ import {
   mostWaitingSplits,
   recordedActionStream,
   SplitExpense,
+  withoutSpelling,
   type SplitInput,
 } from '@jointly/domain';
 import type { Outcome } from '@jointly/event-store';
@@ -28,8 +29,17 @@ type SentSplit = Omit<SplitInput, 'clusterId' | 'happenedAt'> &
 type Text = 'title' | 'partyName' | 'payTo';
 type Texts = Partial<Pick<SplitEntryDocument, Text | 'evidence'>>;
 
-const hasSameTexts = (split: SplitInput, stored: Texts, models: ReadModels, fields: readonly Text[]): boolean =>
-  fields.every((field) => models.name(stored[field] ?? null) === (split[field] ?? null));
+type Normalise = (text?: string) => string | undefined;
+const asTyped: Normalise = (text) => text;
+
+const hasSameTexts = (
+  split: SplitInput,
+  stored: Texts,
+  models: ReadModels,
+  fields: readonly Text[],
+  normalise = asTyped,
+): boolean =>
+  fields.every((field) => normalise(models.name(stored[field] ?? null) ?? undefined) === normalise(split[field]));
 
 const keepsTexts = (split: SplitInput, stored: Texts, models: ReadModels): boolean =>
   hasSameTexts(split, stored, models, ['title', 'partyName', 'payTo']) &&
@@ -48,11 +58,17 @@ const countSentSince = (ownSplits: readonly RecordedActionDocument[], since: Ins
     .filter(({ checksNeeded, enteredAt }) => checksNeeded && enteredAt > since).length;
 
 /** A split with the same title, shop, day and amount is the same expense. It is a repeat if all else is equal too. */
-function compare(split: SplitInput, { splitEntry: entry, phase }: RecordedActionDocument, models: ReadModels) {
+function compare(
+  split: SplitInput,
+  { splitEntry: entry, phase }: RecordedActionDocument,
+  models: ReadModels,
+  normalise = asTyped,
+) {
   if (!entry || phase === 'REJECTED' || phase === 'WITHDRAWN') return 'OTHER';
   const hasSame = (...fields: ('happenedAt' | 'paid' | 'rows' | 'tax' | 'shopPrice' | 'refund')[]) =>
     isEqual(pick(entry, fields), pick(split, fields));
-  if (!hasSame('happenedAt', 'paid') || !hasSameTexts(split, entry, models, ['title', 'partyName'])) return 'OTHER';
+  if (!hasSame('happenedAt', 'paid') || !hasSameTexts(split, entry, models, ['title', 'partyName'], normalise))
+    return 'OTHER';
   return hasSame('rows', 'tax', 'shopPrice', 'refund') && keepsTexts(split, entry, models) ? 'REPEAT' : 'SAME_EXPENSE';
 }
 
@@ -60,7 +76,8 @@ function compare(split: SplitInput, { splitEntry: entry, phase }: RecordedAction
  * A split's id follows from its member and its number. The same expense gets its earlier number, so that the command
  * returns that split or refuses a second one. Any other gets a free number. `allowsDuplicate` changes that:
  * - If it is true, the same expense gets a free number too.
- * - If it is false, even an exact repeat is refused. Only if it is absent does a repeat return the earlier split.
+ * - If it is false, even an exact repeat is refused, and so is "TAXI" after "Taxi". The pages send that.
+ * - Only if it is absent does a repeat return the earlier split. Texts then count as typed, as programs for 0.7 expect.
  */
 function withNumber(
   split: SplitInput,
@@ -68,7 +85,9 @@ function withNumber(
   models: ReadModels,
   { allowsDuplicate }: SentSplit,
 ): SplitInput {
-  const twin = allowsDuplicate ? undefined : ownSplits.find((record) => compare(split, record, models) !== 'OTHER');
+  const normalise = allowsDuplicate === false ? withoutSpelling : asTyped;
+  const isSameExpense = (record: RecordedActionDocument) => compare(split, record, models, normalise) !== 'OTHER';
+  const twin = allowsDuplicate ? undefined : ownSplits.find(isSameExpense);
   if (twin?.split) {
     const isRepeat = allowsDuplicate === undefined && compare(split, twin, models) === 'REPEAT';
     return { ...split, splitNumber: twin.split.number, ...(isRepeat && { isRepeat }) };
