@@ -1,4 +1,5 @@
-// Tells whether the percent sign in a heading is about the figures below it.
+// Tells whether the percent sign in a spreadsheet's heading is about the figures below it. Below "Freight %", 5 means
+// 5 %. Below "Price (VAT % included)", 5 is an amount of money.
 import { escapeRegExp, once } from 'es-toolkit';
 import { readListHeadings } from '@jointly/languages';
 
@@ -7,7 +8,10 @@ const percentWithoutFigure = /(?<!\d\s?)(?:%|\b(?:percent|pourcent|porcent|proze
 /** Matches "Freight %" and "Deposit in percent". "Freight 5 %" only names the rate of its amounts. */
 export const announcesPercentages = (heading: string): boolean => percentWithoutFigure.test(heading);
 
-/** Gives a pattern for all spellings of these meanings in a file of libs/languages/headings. */
+/**
+ * Builds a pattern for the words that a file of libs/languages/headings lists under these meanings, in all languages.
+ * For 'tax', it matches "VAT", "TVA" and "IVA", among others.
+ */
 function matchAny(file: string, ...meanings: readonly string[]): string {
   const words = readListHeadings(file).filter(({ meaning }) => meanings.includes(meaning));
   return String.raw`\b(?:${words.map(({ text }) => escapeRegExp(text.trim())).join('|')})\b\.?`;
@@ -16,13 +20,15 @@ function matchAny(file: string, ...meanings: readonly string[]): string {
 /** Matches a remark that a rate of tax or of discount is part of an amount, or is not. */
 const getRemarkPattern = once(() => {
   const rate = `(?:${matchAny('price-words', 'tax')}|${matchAny('prices', 'discount')})`;
+  // The words for "with" and "without", such as "incl." and "excl.".
   const included = matchAny('price-words', 'including', 'net');
   const forms = [
     // "VAT % included"
     `${rate} ?% ${included}`,
     // "incl. % VAT"
     `${included} % ?${rate}`,
-    // The last two need their brackets, since "Freight % VAT included" and "Freight excl. VAT %" can be percentages.
+    // "(% VAT included" and "(excl. VAT %". They need their bracket, since "Freight % VAT included" and
+    // "Freight excl. VAT %" can be percentages.
     String.raw`\(% ?${rate} ${included}`,
     String.raw`\(${included} ${rate} ?%`,
   ];
@@ -30,8 +36,8 @@ const getRemarkPattern = once(() => {
 });
 
 /**
- * Whether the figures below a heading for money, such as "Freight %", are no amounts. In "Price (VAT % included)" the
- * sign belongs to the tax, so the figures are prices.
+ * Whether the figures below a heading can't be amounts of money, as for "Freight %". A sign within a remark on tax or
+ * discount doesn't count, so the figures below "Price (VAT % included)" are prices.
  */
 export const rulesOutAmounts = (heading: string): boolean =>
   announcesPercentages(heading) && announcesPercentages(heading.replace(getRemarkPattern(), ''));

@@ -1,8 +1,10 @@
-// The person can say how whole groups of rows are read, such as "all rows with TRUE in column D are sold by the
-// kilogram". That choice outweighs every word in the file. A program is never asked, but can send the same answers:
+// Lets the person who imports a spreadsheet say how whole groups of its rows are read, such as "all rows with TRUE in
+// column D are sold by the kilogram". That choice outweighs every word in the file. The preview asks the questions
+// below. A program that uses the API (`isUnattended`) is never asked, but can send the same answers:
 // - `GROUP_BY` names the column whose texts form the groups, such as "D", or is NONE.
 // - `GROUP:D:true` has the choice for one group.
 // - `ROW_IS:6` has the choice for row 6 alone.
+// A layout is "known" if a list with the same headings was imported before. Its answers are remembered.
 import { partition, range, union } from 'es-toolkit';
 import { columnIndex, columnName } from '../choices';
 import { listUsedColumns } from './columns';
@@ -11,7 +13,7 @@ import type { ListLine, ListTable } from './table';
 
 type Kind<Meaning extends string> = Pick<ListKind<Meaning, unknown, unknown>, 'meanings' | 'needs' | 'groups'>;
 
-/** A column with more different texts is not offered. */
+/** A column with more different texts than this is not offered for grouping. */
 const mostGroups = 12;
 /** An unused column with this few texts, such as yes and no, may be there to tell rows apart. */
 const mostTellingGroups = 3;
@@ -40,35 +42,40 @@ export function listGroupColumns(table: ListTable<string>): number[] {
   });
 }
 
-/** Lists the unused columns that have a few repeated words, or only 0 and 1. */
+const isWordOrFlag = (text: string): boolean => /^\D+$|^[01]$/.test(text);
+
+/** Lists the unused columns that may tell rows apart: those with a few repeated words, or with only 0 and 1. */
 function listTellingColumns<Meaning extends string>(kind: Kind<Meaning>, table: ListTable<Meaning>): number[] {
   const usedColumns = listUsedColumns(kind, table);
   return listGroupColumns(table).filter((column) => {
     const count = countGroups(table, column);
     const hasFewTexts = count <= mostTellingGroups && count < table.lines.length;
-    return hasFewTexts && !usedColumns.includes(column) && table.hasMostly(column, (text) => /^\D+$|^[01]$/.test(text));
+    return hasFewTexts && !usedColumns.includes(column) && table.hasMostly(column, isWordOrFlag);
   });
 }
 
 /**
- * Returns the index of the column that forms the groups. The person has to say so only for a new layout that leaves
- * something unclear which an unused column could tell.
+ * Returns the index of the column that forms the groups. The person is asked for it only if a new layout leaves
+ * something unclear that an unused column may tell. An example is a price list without units, but with a column of TRUE
+ * and FALSE.
  */
 function chooseGroupColumn<Meaning extends string>(kind: Kind<Meaning>, table: ListTable<Meaning>) {
   const { report } = table;
   const given = report.given('GROUP_BY');
-  const mayBeTold = !report.isUnattended && !report.isKnownLayout && kind.groups?.isUnclear(table);
-  const tellingColumns = mayBeTold ? listTellingColumns(kind, table) : [];
+  const needsGroups = !report.isUnattended && !report.isKnownLayout && kind.groups?.isUnclear(table);
+  const tellingColumns = needsGroups ? listTellingColumns(kind, table) : [];
   if (!given && tellingColumns.length === 0) return undefined;
   const givenColumns = given && /^[A-Z]{1,2}$/.test(given) ? [columnIndex(given)] : [];
-  const fitting = givenColumns.filter((column) => countGroups(table, column, mostAskedGroups) <= mostAskedGroups);
-  const options = union(listGroupColumns(table), fitting).map(columnName);
+  const allowedColumns = givenColumns.filter(
+    (column) => countGroups(table, column, mostAskedGroups) <= mostAskedGroups,
+  );
+  const options = union(listGroupColumns(table), allowedColumns).map(columnName);
   const headings = union(tellingColumns, givenColumns).map((column) => table.headingOf(column) || columnName(column));
   const answer = report.ask('GROUP_BY', ['NONE', ...options], { text: headings.join(', ').slice(0, 300) });
   return answer && answer !== 'NONE' ? columnIndex(answer) : undefined;
 }
 
-/** Asks how the group of a line is read. Nothing is proposed if that is unclear. */
+/** Asks how the group of a line is read. Unless that is unclear, it proposes AS_READ: the cells decide, as usual. */
 function askAboutGroup(line: ListLine<string>, column: number, options: readonly string[], isUnclear: boolean) {
   const { table } = line;
   const code = `GROUP:${columnName(column)}:${toGroupKey(line, column)}`;
@@ -78,6 +85,7 @@ function askAboutGroup(line: ListLine<string>, column: number, options: readonly
   return table.report.ask(code, [...options, 'AS_READ', 'LEAVE_OUT'], values, isUnclear ? undefined : 'AS_READ');
 }
 
+/** Returns the choice for this row alone. An answer that is none of the options is asked for again. */
 function readOwnChoice({ table: { report }, place }: ListLine<string>, options: readonly string[]) {
   const code = `ROW_IS:${place}`;
   const answer = report.answerTo(code);
@@ -88,7 +96,7 @@ function readOwnChoice({ table: { report }, place }: ListLine<string>, options: 
 /**
  * Gives each line the `choice` that the person made for it or its group, and moves the groups that are left out to the
  * table's `leftOut`.
- * @param isLikeMain whether the table has the main table's headings, to which the column of the groups refers
+ * @param isLikeMain whether it has the headings of the file's main table, to whose columns `GROUP_BY` refers
  */
 export function applyGroupChoices<Meaning extends string>(
   kind: Kind<Meaning>,
@@ -97,15 +105,14 @@ export function applyGroupChoices<Meaning extends string>(
 ): void {
   const options = kind.groups?.options ?? [];
   const column = isLikeMain ? chooseGroupColumn(kind, table) : undefined;
-  // If the last list was grouped too, a text without an answer is a new one.
-  const isUnclear =
-    column !== undefined &&
-    Boolean(table.report.earlier('GROUP_BY') === columnName(column) || kind.groups?.isUnclear(table));
+  // If the last list was grouped by this column too, a text without an answer is new, and the person has to answer.
+  const wasGroupedAlike = column !== undefined && table.report.earlier('GROUP_BY') === columnName(column);
+  const isUnclear = wasGroupedAlike || (column !== undefined && Boolean(kind.groups?.isUnclear(table)));
   const [leftOut, lines] = partition(table.lines, (line) => {
     const isGrouped = column !== undefined && !line.isTotal && !kind.groups?.isHeading?.(line);
-    const ofGroup = isGrouped ? askAboutGroup(line, column, options, isUnclear) : 'AS_READ';
+    const groupChoice = isGrouped ? askAboutGroup(line, column, options, isUnclear) : 'AS_READ';
     const ownChoice = readOwnChoice(line, options);
-    const answer = ownChoice ?? ofGroup;
+    const answer = ownChoice ?? groupChoice;
     line.hasOwnChoice = ownChoice !== undefined;
     line.choice = options.find((option) => option === answer);
     table.hasOpenGroup ||= answer === undefined;

@@ -1,19 +1,27 @@
-// Applies the price and the payer that the person typed for all rows. Beside a column, they fill only its empty cells.
+// The person who imports a spreadsheet of past joint actions can type one price or one payer for all rows. This applies
+// them. If the list has such a column, the typed value fills only its empty cells.
+// An action can have a row for each member. A row's `whole` has the action's figures, and its `parts` the members'.
 import { isBlank } from './figures';
 import type { Line, Meaning, RowFigures, Table } from './meanings';
 
 /**
- * Fills the rows of one action that have none of these cells. They stay empty if the first row speaks for all: it is
- * the only one with such a cell, or it names no member.
+ * Puts the typed value into the empty cells of one action's rows. Nothing is filled if the first row's cell is for the
+ * whole action, as when only the first of three rows names a payer, or when that row names no member.
+ * @param alternatives the columns that make the value needless. A row with an amount needs no price.
  */
 function fillGaps(rows: readonly Line[], meaning: Meaning, alternatives: readonly Meaning[] = []): void {
-  const stating = new Set(rows.filter((line) => [meaning, ...alternatives].some((at) => !isBlank(line.text(at)))));
+  const isFilled = (line: Line) => [meaning, ...alternatives].some((at) => !isBlank(line.text(at)));
+  const filledRows = new Set(rows.filter(isFilled));
   const [first] = rows;
-  if (first && stating.has(first) && (stating.size === 1 || !first.text('member'))) return;
-  for (const line of rows) if (!stating.has(line)) line.fillEmpty(meaning);
+  const isFirstForAll = first && filledRows.has(first) && (filledRows.size === 1 || !first.text('member'));
+  if (isFirstForAll) return;
+  for (const line of rows) if (!filledRows.has(line)) line.fillEmpty(meaning);
 }
 
-/** @param entries the rows of actions, without notes, totals and prepared rows */
+/**
+ * @param entries the rows of actions, without notes, totals and unused rows of a template
+ * @param firstLines maps each member's row to the first row of its action
+ */
 export function fillEmptyCells(entries: readonly Line[], firstLines: ReadonlyMap<Line, Line>): void {
   for (const rows of Map.groupBy(entries, (line) => firstLines.get(line) ?? line).values()) {
     fillGaps(rows, 'payer');
@@ -21,11 +29,14 @@ export function fillEmptyCells(entries: readonly Line[], firstLines: ReadonlyMap
   }
 }
 
-/** A list of deliveries or hours may have no price. The person types one, which is for the first row's unit. */
+/**
+ * A list of deliveries or hours may have no money at all. This returns the function that then asks for one price, by
+ * the question `ALL:price`. That price is for the first row's unit: 0.50 is for a litre if that row has "20 l".
+ */
 export function typedPriceReader(table: Table) {
   const { columns, report } = table;
   const moneyColumns = table.columnsFor('price', 'amount', 'total');
-  // An unknown column may still turn out to be the price.
+  // While a question about an unknown column is open, that column may still turn out to have the prices.
   const isSettled = report.questions.every(({ code, answer }) => answer ?? !code.startsWith('UNUSED_FIGURES'));
   const needsPrice = isSettled && report.mayAsk('ALL:price') && table.cells(...moneyColumns).length === 0;
   // An empty column of prices loses its meaning, so that the typed price counts in its place.
@@ -33,10 +44,10 @@ export function typedPriceReader(table: Table) {
   let firstUnit: string | undefined;
   return (line: Line, row: RowFigures): RowFigures => {
     const hasAmount = [row.whole, ...row.parts].some(({ amount }) => amount);
-    // An empty cell was filled before the members' own cells turned out to have amounts.
-    const isNeedless =
-      row.whole.price && columns.price && !line.text(columns.price[0]) && row.parts.some(({ amount }) => amount);
-    if (isNeedless) return { ...row, whole: { ...row.whole, price: undefined } };
+    // `fillEmptyCells` may have put the typed price into a row whose members' cells are amounts. That row needs none.
+    const hasTypedPrice = row.whole.price && columns.price && !line.text(columns.price[0]);
+    if (hasTypedPrice && row.parts.some(({ amount }) => amount))
+      return { ...row, whole: { ...row.whole, price: undefined } };
     if (!needsPrice || row.parts.length === 0 || hasAmount) return row;
     firstUnit ??= row.units[0];
     // This throws until a price is typed. The list is then read again, with that price in every row.

@@ -1,4 +1,6 @@
-// Finds out whether the prices of a list include tax.
+// Finds out whether the prices in a supplier's list include tax ("gross") or not ("net"). The person who imports the
+// list is asked one of two questions. It is `WITH_TAX` if only a note speaks of included tax, such as "All prices
+// include VAT". Otherwise it is `TAX_INCLUDED:YES` or `TAX_INCLUDED:NO`, whose code ends in what the heading suggests.
 import { isBnn } from './bnn';
 import { estimateFigure, holdsMostly } from './figures';
 import { askOrGuess } from './guesses';
@@ -7,9 +9,9 @@ import { impossibleRate } from './tax';
 import { excludesTax, includesTax, mentions } from './words';
 
 /**
- * Returns the function that asks whether the prices of a column include tax. The heading usually proposes the answer.
- * Nothing is proposed (`isOpen`) if only a note such as "All prices include VAT" says so. If the list says nothing
- * about tax, a person who previews it has to answer too, unless the rate is 0. `areTaxed` is the answer so far.
+ * Returns the function that asks whether the prices of a column include tax, and the answer so far (`areTaxed`). The
+ * heading usually proposes the answer. The person has to answer (`isOpen`) if only a note says that tax is included. In
+ * a preview, that also holds if the list says nothing about tax, unless the rate is 0.
  */
 export function inclusionAsker(table: PriceTable, priceColumn: number, notes: readonly string[], isPreview = false) {
   const { columns, chosen, report } = table;
@@ -21,9 +23,11 @@ export function inclusionAsker(table: PriceTable, priceColumn: number, notes: re
   // If a note in the last list said that its prices include tax, this list may only lack the note. So "no" is not
   // proposed.
   const mayLackNote = !isGross && report.earlier('WITH_TAX') === 'YES';
+  // A note on shop prices says nothing about the supplier's own prices.
   const hasNetNote = notes.some((text) => mentions(text, 'price') && !mentions(text, 'shop') && excludesTax(text));
   // A note such as "Prices without VAT" outweighs what the person said about an earlier list.
   if (hasNetNote) report.forget('TAX_INCLUDED:NO');
+  // BNN, the format of German organic wholesalers, always has net prices.
   const isNet =
     !includesTax(heading) &&
     (hasNetNote || excludesTax(heading) || isBnn(table) || isBelowGrossPrice(table, priceColumn));
@@ -34,20 +38,21 @@ export function inclusionAsker(table: PriceTable, priceColumn: number, notes: re
   const askWhetherTaxed = (line: PriceLine, column: number, rate?: number): boolean => {
     if (note) {
       const values = { text: note.slice(0, 120) };
-      return askOrGuess(line, 'WITH_TAX', ['YES', 'NO'], column, { likely: 'YES', isOpen: true }, values) === 'YES';
+      return askOrGuess(line, code, ['YES', 'NO'], column, { likely: 'YES', isOpen: true }, values) === 'YES';
     }
     if (isUnstated && rate === 0) return false;
-    return askOrGuess(line, `TAX_INCLUDED:${answerByHeading}`, ['YES', 'NO'], column, guess) === 'YES';
+    return askOrGuess(line, code, ['YES', 'NO'], column, guess) === 'YES';
   };
   return { askWhetherTaxed, areTaxed };
 }
 
-/** Whether another column has the same prices with tax. */
+/** Whether another column has the same prices with tax, such as 11.90 below "Price incl. VAT" beside 10.00. */
 function isBelowGrossPrice(table: PriceTable, priceColumn: number): boolean {
   return [...table.heading.cells.keys()].some((index) => {
     if (!includesTax(table.headingOf(index)) || mentions(table.headingOf(index), 'shop')) return false;
     return holdsMostly(table, (line) => {
       const rate = estimateFigure(line.cell(index)) / estimateFigure(line.cell(priceColumn)) - 1;
+      // A row with equal or missing prices proves nothing, and is not counted.
       return rate ? rate > 0 && rate < impossibleRate : undefined;
     });
   });
