@@ -203,3 +203,19 @@ it('isBookkeeping treats a posting as mere bookkeeping, except the reversal that
   const posted = (itemId: string) => isBookkeeping(withData('ItemPosted', { itemId }));
   expect(['item_ab', 'item_ab_diff', 'item_ab_0_diff', 'item_ab_0'].map(posted)).toEqual([true, true, true, false]);
 });
+
+describe('A sentence with a time zone', () => {
+  const timeZone = 'Africa/Addis_Ababa';
+  const utcTime = /\d{4}-\d\d-\d\dT[\d:.]+Z/;
+
+  it('has no time in UTC, for any type of event', () => {
+    const sentences = [...golden.values()].map((event) => inEnglish(event, { timeZone }));
+    expect(sentences.filter((sentence) => utcTime.test(sentence))).toEqual([]);
+    expect(sentences.join()).toMatch(/\d{4}-\d\d-\d\d \d\d:\d\d/);
+  });
+
+  it('leaves a time in a person’s own words alone', () => {
+    const reason = 'See the mail of 2026-08-02T08:00:00Z';
+    expect(inEnglish(golden.get('DemandWithdrawn')!, { timeZone, open: () => reason })).toContain(reason);
+  });
+});

@@ -7,6 +7,7 @@ import {
   allEvents,
   compareWithFormerRules,
   listValues,
+  localTime,
   totalOfLines,
   isAddedBankAccount,
   type ActiveAssociation,
@@ -20,6 +21,7 @@ import {
   LogRestored,
   orThrow,
   systemActor,
+  type Instant,
   type RecordedEvent,
   type SealedField,
 } from '@jointly/kernel';
@@ -40,6 +42,8 @@ export interface Surroundings {
   /** For an approval or a rejection: the event of the proposal. It supplies the fields that the decision lacks. */
   readonly proposal?: RecordedEvent | undefined;
   readonly association?: ActiveAssociation;
+  /** With it, a time reads "2026-08-02 11:00" instead of "2026-08-02T08:00:00.000Z". */
+  readonly timeZone?: string;
   /** Returns the event that follows in the log. */
   readonly next?: () => RecordedEvent | undefined;
 }
@@ -49,20 +53,27 @@ const english = once(() => translatorFor('en'));
 /** The sentence of an event, in English by default, and the values with which it can be written in another language. */
 export function writeSentence(event: RecordedEvent, surroundings: Surroundings, t = english()) {
   const usedValues: TypedValue[] = [];
-  const { proposal } = surroundings;
+  const { proposal, timeZone } = surroundings;
   const events = proposal && proposal !== event ? [event, proposal] : [event];
   const sources = events.map((source): Source => ({ event: source }));
   const writeValue = (name: string): string => {
     const values = findValues(name, sources, surroundings);
     if (values.length === 0) return '';
     usedValues.push(...values);
-    return values.map(({ value }) => formatFigure((value ?? t('event.erased')) as never)).join(', ');
+    const write = ({ type, value }: TypedValue) =>
+      type === 'TIME' && timeZone
+        ? writeLocalTime(value as Instant, timeZone)
+        : formatFigure((value ?? t('event.erased')) as never);
+    return values.map(write).join(', ');
   };
   // A text can ask for the same value several times. It is added to `usedValues` only once.
   const written = new Map<string, string>();
   const summary = t.event(event.type, (name) => getOrAdd(written, name, () => writeValue(name)));
   return { summary, values: usedValues };
 }
+
+const writeLocalTime = (at: Instant, timeZone: string): string =>
+  localTime(at, timeZone).toPlainDateTime().toString({ smallestUnit: 'minute' }).replace('T', ' ');
 
 /** The English sentence, for places that don't show who recorded the event beside it. */
 export function describeEvent(event: RecordedEvent, surroundings: Surroundings): string {

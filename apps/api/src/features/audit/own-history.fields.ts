@@ -3,9 +3,9 @@
 import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { mapAsync, upperFirst } from 'es-toolkit';
-import { accountStream, bookOf, localTime } from '@jointly/domain';
+import { accountStream, bookOf } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { described, moneySchema, nullable, parseStreamId, type Instant } from '@jointly/kernel';
+import { described, moneySchema, nullable, parseStreamId } from '@jointly/kernel';
 import { defineDocument, directory, history, writeSentence } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
@@ -84,19 +84,10 @@ async function describeEvents(sequences: readonly number[], member: string, mode
     const surroundings = { nameOf, association, next, ...(typesWithOwnReason.includes(event.type) && { open }) };
     return {
       type: event.type,
-      summary: upperFirst(withLocalTimes(writeSentence(event, surroundings).summary, association.timeZone)),
+      summary: upperFirst(writeSentence(event, { ...surroundings, timeZone: association.timeZone }).summary),
       owed: event.type === 'ItemPosted' ? event.data['amount'] : null,
       recordedAt: event.recordedAt,
       happenedAt: happenedAt(event),
     };
   });
 }
-
-/** "due 2026-08-02T08:00:00.000Z" becomes "due 2026-08-02 11:00". */
-const withLocalTimes = (sentence: string, timeZone: string): string =>
-  sentence.replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, (time) =>
-    localTime(time as Instant, timeZone)
-      .toPlainDateTime()
-      .toString({ smallestUnit: 'minute' })
-      .replace('T', ' '),
-  );
