@@ -40,10 +40,15 @@ const withFixedId = (fixedId: string, { name, exists }: IdKind): IdKind => ({
   exists: async (id, models) => id === fixedId || exists(id, models),
 });
 
-/** Runs of dues and opening lists stand in the place of a joint action on bills. They have no stream of their own. */
 const action: IdKind = {
   name: 'joint action',
-  exists: async (id, models) => typeOfId(id) === 'Batch' || hasEvents(actionStream(models.association, id), models),
+  exists: (id, models) => hasEvents(actionStream(models.association, id), models),
+};
+
+/** Runs of dues and opening lists stand in the place of a joint action on bills. They have no stream of their own. */
+const actionOrBatch: IdKind = {
+  ...action,
+  exists: async (id, models) => typeOfId(id) === 'Batch' || action.exists(id, models),
 };
 
 /** The read model of histories knows every id that an event contains. */
@@ -54,7 +59,7 @@ const record = inStreams('record', 'recordedAction');
 
 /** The key is the name of an argument, or "field.argument" where that name has another meaning. */
 const idKinds: Readonly<Record<string, IdKind>> = {
-  actionId: action,
+  actionId: actionOrBatch,
   agreementId: inStreams('supply agreement', 'supplyAgreement'),
   book: withFixedId(associationBook, inStreams('book', 'consortium')),
   clusterId: inStreams('cluster', 'cluster'),
@@ -70,6 +75,7 @@ const idKinds: Readonly<Record<string, IdKind>> = {
   'logEntries.aboutId': anything,
   'memberInvoices.enterpriseId': inStreams('member or buyer', 'enterprise', 'supplier'),
   'proposals.about': { name: 'thing', exists: async () => true, isPrivate: true },
+  'results.actionId': action,
 };
 
 export const findIdKind = (field: string, argument: string): IdKind | undefined =>

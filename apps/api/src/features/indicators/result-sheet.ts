@@ -10,7 +10,6 @@ import { listMonthEnds, requirePeriod } from '../../core/lists/period';
 import { listMembersDuring, withEarlierAdmissions } from '../../core/queries/members-during';
 import { loadConsortium, requireAssociation } from '../../core/queries/states';
 import type { ReadModels } from '@jointly/installation';
-import { actionStream } from '../../core/rights/permit';
 import type { Viewer } from '../../core/rights/viewer';
 import { withinPermit } from '../accounts/book-rights';
 import { findClusterScope, requireCluster } from '../programme/cluster-actions';
@@ -45,7 +44,6 @@ async function findScope(person: Viewer, args: ResultsArgs, models: ReadModels):
   const filtersActions = Boolean(clusterId ?? book ?? kind ?? actionId);
   if (!filtersActions) return memberScope;
   if (clusterId) await requireCluster(clusterId, models);
-  if (actionId) await requireAction(actionId, models);
   const cluster = clusterId ? await findClusterScope(await person.within(clusterId), clusterId, models) : {};
   const matchesFilters = (action: ActionRef): boolean => {
     const isJointAction = kindOfAction(action) !== null;
@@ -56,14 +54,6 @@ async function findScope(person: Viewer, args: ResultsArgs, models: ReadModels):
   };
   const candidates = await models.results.actions(cluster.action);
   return { ...memberScope, action: idsOf(candidates.filter(matchesFilters)) };
-}
-
-async function requireAction(id: string, { association, load }: ReadModels): Promise<void> {
-  const stream = actionStream(association, id);
-  if (!stream) throw notFound('joint action');
-  const { revision } = await load(stream);
-  const hasNoEvents = revision < 0;
-  if (hasNoEvents) throw notFound('joint action');
 }
 
 /**
