@@ -83,6 +83,13 @@ test('A developer builds a live, paged and filtered feed, a member’s history a
     expect((await (await until('2026-02-30')).ending()).message).toMatch(/A DateTime is/);
   });
 
+  await step('is told of an unknown value in a subscription’s filter', async () => {
+    const query = 'subscription { jointActionsChanged(first: 9, types: ["Purchase"]) { totalCount } }';
+    const heard = await listen('coordinator@village', {}, query);
+    expect(await heard.message()).toEqual({ totalCount: 0 });
+    expect(heard.extensions.unknownValues).toMatchObject([{ argument: 'types', value: 'Purchase' }]);
+  });
+
   await step('hears of a new joint action only as far as the list would show it, and nothing of a rival', async () => {
     const officer = await listen('coordinator@village');
     const member = await listen('delegate0@village');

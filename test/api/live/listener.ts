@@ -9,6 +9,8 @@ type Json = any;
 export class Heard {
   readonly messages: Json[] = [];
   error: Json;
+  /** Those of the latest message. */
+  extensions: Json;
 
   /** Resolves to the first message that satisfies the condition. */
   async message(satisfies: (data: Json) => boolean = () => true): Promise<Json> {
@@ -44,7 +46,10 @@ export class Listener {
     this.client.subscribe(
       { query, variables },
       {
-        next: ({ data }) => heard.messages.push(Object.values(data!)[0]),
+        next({ data, extensions }) {
+          heard.messages.push(Object.values(data!)[0]);
+          heard.extensions = extensions;
+        },
         error: (error: Json) =>
           (heard.error = Array.isArray(error)
             ? { message: error[0].message, ...error[0].extensions }
