@@ -78,6 +78,7 @@ test('A split has an extra, an objection, a reminder, a refund and a check, and 
   await submit(payer!, 'Split it');
   const split = payer!.url().replace(/[?#].*/, '');
   expect(await read(birch!, home)).not.toContain('The total');
+  expect(await textOf(birch!)).toContain('Extra on top of the share: Presser 3 10.00');
   await submit(birch!, 'Confirm 40.00');
   await read(cedar!, split);
   await cedar!.getByRole('link', { name: 'Object' }).click();
@@ -98,11 +99,20 @@ test('A split has an extra, an objection, a reminder, a refund and a check, and 
   await fill(payer!, { 'Refund from': '25' });
   await submit(payer!, 'Save');
   expect(await read(birch!, `${home}/money`)).toMatch(/You owe Presser 2\s+30\.00/);
+  expect(await read(birch!, split)).toMatch(
+    /share: Presser 3 10\.00\s+Taken off for the shop’s refund: Presser 3 10\.00/,
+  );
+  // The whole refund would reveal the total, and so the other shares.
+  const ofCedar = await read(cedar!, split);
+  expect(ofCedar).toContain('refund: Presser 4 7.50');
+  expect(ofCedar).not.toMatch(/Extra|Presser 3|25\.00/);
 
-  await read(treasurer!, split);
+  const adjustments = /share: Presser 3 10\.00\s+.*refund: Presser 2 7\.50 · Presser 3 10\.00 · Presser 4 7\.50/;
+  expect(await read(treasurer!, split)).toMatch(adjustments);
   await read(treasurer!, home);
   await treasurer!.getByRole('link', { name: /^Check \d split/ }).click();
   expect(await textOf(treasurer!)).toMatch(/Tape · 75\.00[^]*Presser 3 30\.00 · Presser 4 22\.50 \(not confirmed\)/);
+  expect(await textOf(treasurer!)).toMatch(adjustments);
   await submit(treasurer!, 'Count the ticked');
   expect(await read(treasurer!, split)).toContain('Checked by');
 

@@ -52,7 +52,7 @@ it('Every object within an entity, a page or a payload has an id, except the typ
       'Records that are only added to':
         'CashBookLine GatePrices JournalEntry LogEntry OwnHistoryEntry ReadingCorrection StatementLine',
       'Lists that are replaced as a whole':
-        'BidderAnswer CollectionPlace LawRule RecordedOutlay RecordedPart RecordedRow RoundExtra StatutesRule SuggestionAnswer',
+        'BidderAnswer CollectionPlace LawRule RecordedOutlay RecordedPart RecordedRow RoundExtra ShareAdjustment StatutesRule SuggestionAnswer',
       'Figures that are computed':
         'ActionResult ActivityProgress AgedDebt ClusterMonth ClusterQuarter ConsortiumYear CountedCommitment DeclineCount Independence MemberDebt MemberParticipation Participation PaymentEffect PhoneOrderSheet PlaceGoods Ratio Readiness Reliability ResultRow Stake SavingBacking Savings TargetCourse TargetResult UninvoicedCost TrustExplanation',
       'Views of things that have ids':

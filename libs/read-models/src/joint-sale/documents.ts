@@ -109,6 +109,7 @@ const lot = defineDocument('SaleLot', 'A lot: deliveries of one grade that were 
     ),
     'Where it came from.',
   ),
+  quantity: memberTotal(quantitySchema, 'What was sent, by the latest weights of its deliveries.'),
   result: memberTotal(
     nullable(
       defineDocument('SaleLotResult', 'The buyer’s result for a lot.', {

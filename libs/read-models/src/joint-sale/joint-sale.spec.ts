@@ -29,6 +29,7 @@ describe('The read model of a joint sale', () => {
     expect(offers).toMatchObject([{ buyerId: exporter, value: etb(2_080), evidence: { sha256: expect.any(String) } }]);
     expect(lots).toMatchObject([
       {
+        quantity: kg(780),
         result: { accepted: kg(700), amount: etb(1_800) },
         deliveries: [{ enterpriseId: first, plots: ['B7'] }, { enterpriseId: second }],
       },

@@ -18,7 +18,7 @@ import {
   type JointSaleState,
   type Sale,
 } from '@jointly/domain';
-import { ifSet, money, orThrow, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { ifSet, money, orThrow, sumDecimalsBy, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { defineProjection, documents, type Recorded, type StreamStates, type Writers } from '@jointly/projections';
 import { bookIdOf } from '../document';
 import { listed, withSealPlaces } from '../documents';
@@ -54,7 +54,7 @@ type Tables = Writers<typeof tables>;
 /** The read model of joint sales: as lists show them, in full, and each member's own part. */
 export const jointSales = defineProjection({
   name: 'joint-sales',
-  foldVersion: 11,
+  foldVersion: 12,
   categories: [jointSale.category],
   aggregates: [jointSale],
   tables,
@@ -219,6 +219,10 @@ function toLot(sale: Sale, lotId: string, papers: Extras['papers']): SaleDetails
     result: lot.result ? { ...lot.result, ...ifSet({ tax, evidence: papers[lotId] }) } : null,
     awaitsNewBill: lot.correctedContract !== undefined,
     sentById: lot.sentBy,
+    quantity: {
+      value: sumDecimalsBy(lot.deliveries, ({ quantity }) => quantity.value).toFixed(),
+      unit: sale.item.unit,
+    },
     deliveries: lot.deliveries.map(({ deliveryId, quantity }) => {
       const { enterpriseId, plots } = getOrThrow(sale.deliveries, deliveryId);
       return { id: deliveryId, enterpriseId, quantity, ...ifSet({ plots }) };

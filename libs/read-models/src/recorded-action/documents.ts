@@ -60,6 +60,12 @@ const part = defineDocument('RecordedPart', 'What a recorded action cost or earn
   ),
 });
 
+const shareAdjustment = defineDocument('ShareAdjustment', 'What raises or lowers a member’s share in a split.', {
+  enterpriseId: recordShareFields.enterpriseId,
+  extra: optional(moneySchema, 'What it pays alone on top of its share of the rest, with tax and before a refund.'),
+  refund: optional(moneySchema, 'Its part of what the shop paid back, with tax.'),
+});
+
 const optionalTotal = (sentence: string) => memberTotal(optional(moneySchema), sentence);
 const paper = (sentence: string) => managersOnly(optional(evidence), sentence);
 
@@ -105,6 +111,10 @@ const versionFields = {
     'The members that paid the supplier for the others. Empty if none did, and for a member without a part in it.',
   ),
   parts: perEnterprise(Type.Array(part), 'Each member’s cost or proceeds, and its saving.'),
+  shareAdjustments: perEnterprise(
+    optional(Type.Array(shareAdjustment)),
+    'The extras and the refund that `parts` include, if the version is a split as its author typed it.',
+  ),
   isHard: nullable(Type.Boolean(), 'Whether papers prove the saving. If not, it is an estimate. Null while it waits.'),
   evidence: paper('The invoice or receipt. It may list several members.'),
   comparisonEvidence: paper('The paper with the price alone.'),

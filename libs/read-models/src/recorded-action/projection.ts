@@ -208,7 +208,7 @@ function findAwaited(record: Document): 'ANSWER' | 'FURTHER_APPROVAL' | 'CHECK' 
 
 export const recordedActions = defineProjection({
   name: 'recorded-actions',
-  foldVersion: 7,
+  foldVersion: 8,
   categories: [recordedAction.category, account.category],
   tables: {
     memberDebts: memberDebtTable,

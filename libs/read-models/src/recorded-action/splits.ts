@@ -2,7 +2,7 @@
 // member typed. Its texts stay encrypted ("sealed"), so that they are erased with the member. In their place, the
 // record has the neutral `splitTitle`.
 import { isEqual, pick } from 'es-toolkit';
-import { findSplitAuthor, splitTitle, type SplitInput } from '@jointly/domain';
+import { findSplitAuthor, listShareAdjustments, splitTitle, type SplitInput } from '@jointly/domain';
 import type { Instant, PersonId, SealedAt } from '@jointly/kernel';
 import type { RecordedActionDocument, RecordVersionDocument as Version, SplitEntryDocument } from './documents';
 
@@ -40,10 +40,11 @@ export function withRejection(
   return isToBeTold ? { ...record, split: { ...record.split, rejectedAt } } : record;
 }
 
-export const withTypedTexts = (version: Version, entry: SplitEntryDocument): Version => ({
+export const withTypedTexts = (version: Version, entry: SealedSplit): Version => ({
   ...version,
   ...pick(entry, ['payTo', 'showsReceipt']),
   isAsTyped: true,
+  shareAdjustments: listShareAdjustments(entry as unknown as SplitInput),
   sealedTexts: pick(entry, ['title', 'partyName']),
 });
 

@@ -10,7 +10,6 @@ import { RecordedFigure } from '../../parts/corrections/compared-figures';
 import { isViewer, useMemberVisit, useVisit } from '../../visit';
 import { CorrectedQuantity } from './corrected-quantity';
 import { describeDelivery, listDeliveries } from './deliveries';
-import { sumQuantities } from './members';
 import type { OfSale, StaffSale } from './staff.query';
 
 type Lot = StaffSale['lots'][number];
@@ -18,7 +17,7 @@ type OfLot = OfSale & { readonly lot: Lot };
 
 export function Lots({ sale, isFolded }: OfSale & { readonly isFolded?: boolean }) {
   const { t } = useVisit();
-  const { lots, item } = sale;
+  const { lots } = sale;
   const billed = lots.filter(({ result }) => result).length;
   const hasTax = lots.some(({ result }) => Number(result?.tax?.amount) > 0);
   const mayMend = maySend(sale, 'sendSaleLot') || maySend(sale, 'recordSaleLotResult');
@@ -31,7 +30,7 @@ export function Lots({ sale, isFolded }: OfSale & { readonly isFolded?: boolean 
       empty={false}
       columns={{
         lot: { label: t('sale.fields.lot'), value: 'reference', note: ({ grade }) => grade },
-        sent: { label: t('sale.sent'), value: ({ deliveries }) => sumQuantities(deliveries, item.unit), total: true },
+        sent: { label: t('sale.sent'), value: 'quantity', total: true },
         accepted: { label: t('purchase.figures.accepted'), value: ({ result }) => result?.accepted, total: true },
         amount: {
           label: t('sale.sold'),

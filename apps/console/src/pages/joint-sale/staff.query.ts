@@ -101,6 +101,10 @@ const staffDocument = graphql(
             id
           }
           grade
+          quantity {
+            value
+            unit
+          }
           deliveries {
             id
             quantity {

@@ -15,7 +15,7 @@ import {
   type Delivery,
 } from './deliveries';
 import { NewBillFields, ResultFields } from './lots';
-import { listMembers, sumQuantities } from './members';
+import { listMembers } from './members';
 import { WaitingGatePrices } from './offer-mending';
 import { rankOffers } from './offers';
 import { GatePriceFields, OfferFields } from './price-fields';
@@ -105,11 +105,10 @@ function LotResultFields({ sale }: StaffData) {
   const lotToBillAgain = lotsSentByOthers.find(({ awaitsNewBill }) => awaitsNewBill);
   if (lotToBillAgain && lotsWithoutResult.length === 0) return <NewBillFields sale={sale} lot={lotToBillAgain} />;
   const sentQuantityByLot = Object.fromEntries(
-    lotsWithoutResult.map(({ id, deliveries }) => [id, sumQuantities(deliveries, item.unit)]),
+    lotsWithoutResult.flatMap(({ id, quantity }) => (quantity ? [[id, quantity]] : [])),
   );
   // The quantity is filled in only if there is a single lot. Otherwise it might not belong to the lot that is chosen.
   const onlyLot = lotsWithoutResult.length === 1 ? lotsWithoutResult[0] : undefined;
-  const initialQuantity = onlyLot && onlyLot.deliveries.length > 0 ? sentQuantityByLot[onlyLot.id] : undefined;
   return (
     <>
       <Input
@@ -121,7 +120,7 @@ function LotResultFields({ sale }: StaffData) {
         name="accepted"
         label={t('purchase.fields.accepted', { unit: item.unit })}
         unit={item.unit}
-        value={initialQuantity}
+        value={onlyLot?.quantity}
         expected={{ by: 'lotId', of: sentQuantityByLot }}
         required
       />

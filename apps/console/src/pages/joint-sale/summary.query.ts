@@ -45,10 +45,8 @@ export const document = graphql(
           id
           reference
           grade
-          deliveries {
-            quantity {
-              ...QuantityFields
-            }
+          quantity {
+            ...QuantityFields
           }
           result {
             accepted {

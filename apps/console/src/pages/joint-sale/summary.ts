@@ -26,7 +26,7 @@ function buildLists(visit: Visit, sale: Sale, parts: Sale['parts']['nodes']) {
     }),
     defineSummaryList(t('sale.lots'), sale.lots, {
       lot: { label: t('sale.fields.lot'), value: 'reference', note: ({ grade }) => grade },
-      sent: { label: t('sale.sent'), value: ({ deliveries }) => sumQuantities(deliveries, unit), total: true },
+      sent: { label: t('sale.sent'), value: 'quantity', total: true },
       accepted: { label: t('purchase.figures.accepted'), value: ({ result }) => result?.accepted, total: true },
       amount: { label: t('sale.sold'), value: ({ result }) => result?.amount, total: true },
     }),

@@ -10,6 +10,7 @@ import { listUses } from '../../parts/records/uses';
 import { useVisit } from '../../visit';
 import { answerTones, findOutlay, getQuantity, isRepaidToPayer, nameQuantity } from './figures';
 import type { Part, RecordProps } from './query';
+import { ShareAdjustments } from '../../parts/splits/share-adjustments';
 import { SharedReceipt } from '../../parts/splits/shared-receipt';
 
 type PartProps = RecordProps & { readonly part: Part };
@@ -31,6 +32,7 @@ export function OwnPart({ record, part }: PartProps) {
           [t('recorded.payers.youPaid'), findOutlay(record, part.enterprise?.id)],
         ]}
       />
+      <ShareAdjustments of={record} />
       {record.splitBy && record.splitBy !== part.enterprise?.id && <SharedReceipt of={record} />}
       {record.phase === 'RECORDED' && <Answer record={record} part={part} />}
     </Card>

@@ -4,6 +4,7 @@ import { moneyFields } from '../../parts/joint-actions/summary';
 import { debtFields } from '../../parts/member-debts/debt';
 import { recordRequestFields } from '../../parts/records/request';
 import { actionSavingFields } from '../../parts/results/action-savings';
+import { adjustmentFields } from '../../parts/splits/share-adjustments';
 import { dueFields } from '../../parts/tasks/due';
 
 /** A record and its earlier versions have the same fields, but share no GraphQL type. */
@@ -40,6 +41,7 @@ export const recordDocument = graphql(
       recordedAction(id: $id) {
         ...ShownRecordFields
         ...DueFields
+        ...AdjustmentFields
         proof
         payTo
         checksNeeded
@@ -85,7 +87,7 @@ export const recordDocument = graphql(
       }
     }
   `,
-  [shownRecordFields, dueFields, recordRequestFields, actionSavingFields, debtFields, moneyFields],
+  [shownRecordFields, dueFields, recordRequestFields, actionSavingFields, adjustmentFields, debtFields, moneyFields],
 );
 
 export type ShownRecord = NonNullable<ResultOf<typeof recordDocument>['recordedAction']>;

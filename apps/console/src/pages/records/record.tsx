@@ -25,6 +25,7 @@ import { warnOfThirdPerson } from './third-person';
 import { EarlierVersions, Statement } from './versions';
 import { withQuery } from '../../address/with-query';
 import { loadSettling } from '../../parts/member-debts/balances';
+import { ShareAdjustments } from '../../parts/splits/share-adjustments';
 import { loadRefusal, SplitCheck } from './split-guards';
 
 export async function recordPage(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
@@ -133,6 +134,7 @@ async function forOfficers(visit: MemberVisit, record: ShownRecord) {
         menu={takesObjections && ((part) => <ObjectionFromPaper record={record} part={part} />)}
         empty={false}
       />
+      <ShareAdjustments of={record} />
       {!record.isDebtOnly && <Repeat record={record} />}
       {mayRecord(visit) && <CorrectOrWithdraw record={record} warning={warning} />}
     </>

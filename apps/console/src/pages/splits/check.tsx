@@ -9,6 +9,7 @@ import type { Page } from '../../page';
 import { moneyFields } from '../../parts/joint-actions/summary';
 import { add, sum } from '../../parts/money/amounts';
 import { withHeader } from '../../parts/page-content';
+import { adjustmentFields, ShareAdjustments } from '../../parts/splits/share-adjustments';
 import { joinWithDots } from '../../texts/join';
 import { unclear } from '../../texts/typed';
 import { keepsBooks, useMemberVisit } from '../../visit';
@@ -23,6 +24,7 @@ const document = graphql(
         partyName
         happenedAt
         checksNeeded
+        ...AdjustmentFields
         check {
           version
           checkers {
@@ -56,7 +58,7 @@ const document = graphql(
       }
     }
   `,
-  [moneyFields],
+  [adjustmentFields, moneyFields],
 );
 type Split = NonNullable<ResultOf<typeof document>['splitsToCheck']>[number];
 
@@ -77,6 +79,7 @@ function Entry({ of: split }: { readonly of: Split }) {
       </Checkbox>
       <small>{joinWithDots(t('split.check.paidBy', { name: payer }), partyName, format.day(happenedAt))}</small>
       <p>{joinWithDots(...shares)}</p>
+      <ShareAdjustments of={split} />
       {saved && <p>{t('split.check.saving', { amount: format.money(saved), count: missingCount })}</p>}
       {isDoubtful && <Notice tone="bad">{t('split.doubts.shopPrice')}</Notice>}
       <p>

@@ -8,6 +8,7 @@ import { moneyFields } from '../joint-actions/summary';
 import { add, sum } from '../money/amounts';
 import { loadOwnTasks } from '../tasks/own';
 import { debtFields, isUnconfirmed, sayWhatConfirmingAdds } from './debt';
+import { adjustmentFields, ShareAdjustments } from '../splits/share-adjustments';
 import { SharedReceipt, sharedReceiptFields } from '../splits/shared-receipt';
 
 const document = graphql(
@@ -19,6 +20,7 @@ const document = graphql(
         happenedAt
         splitBy
         settlement
+        ...AdjustmentFields
         ...SharedReceiptFields
         parts {
           enterprise {
@@ -37,7 +39,7 @@ const document = graphql(
       }
     }
   `,
-  [debtFields, moneyFields, sharedReceiptFields],
+  [adjustmentFields, debtFields, moneyFields, sharedReceiptFields],
 );
 
 /** It asks about one record at a time. The member's tasks list the others. */
@@ -72,6 +74,7 @@ function ShareQuestion({ record, firm }: Props) {
       {debts.map((debt) => (
         <p>{sayWhatConfirmingAdds(visit, debt)}</p>
       ))}
+      <ShareAdjustments of={record} />
       {splitBy && <SharedReceipt of={record} />}
       {debts.length === 0 && <p>{t('memberDebts.addsNothing', { amount })}</p>}
       {debts.length === 0 && record.payTo && <p>{t('split.checkAccount', { payTo: record.payTo })}</p>}

@@ -61,7 +61,7 @@ export const saleRefusals = {
   ],
   ABOVE_WORTH: ['The deduction exceeds the price of the lot. Enter a smaller amount.', 'deduction'],
   NOTHING_TO_SHARE: [
-    'The lots that are settled in full leave nothing more to share. If the buyer has paid a part of a lot, share that part payment or write off the rest. If a lot awaits a corrected bill, record its result again.',
+    'There is nothing new to share. All is shared already, unless a lot still waits for its result, a corrected bill or the buyer’s payment. What the buyer has paid of an open bill can be shared as a part payment.',
     'WAIT',
   ],
   LOT_NOT_OPEN: [

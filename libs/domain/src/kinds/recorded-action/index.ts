@@ -37,7 +37,7 @@ export * from './split/entry';
 export * from './split/afterwards';
 export { findFreeSplitNumber, isUnanswered, mostWaitingSplits } from './split/limits';
 export { findNextReminder, RefuseSplits, RemindDebtor, type Partners } from './split/partners';
-export { readProposedStatement, toSplitStatement } from './split/statement';
+export { listShareAdjustments, readProposedStatement, toSplitStatement } from './split/statement';
 export { splitFiguresRefusal } from './split/rules';
 export * from './statement';
 export { calculateRecordTotal } from './totals';

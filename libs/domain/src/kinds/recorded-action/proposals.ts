@@ -4,7 +4,7 @@
 // The approver sees the command's input. `effects` adds what follows from it, and hides a field by setting it to
 // undefined. `before` gives the values that are replaced. An "outlay" is what a member paid for the others.
 import { compact, isEqual, omit, pick, uniq } from 'es-toolkit';
-import { indexBy, money, orThrow, sumMoney, type Currency, type JsonObject } from '@jointly/kernel';
+import { ifSet, indexBy, money, orThrow, sumMoney, type Currency, type JsonObject } from '@jointly/kernel';
 import type { ProposalsOf } from '../../framework/proposals';
 import { listDebtChanges } from './billing';
 import type { RecordedActionEvent } from './events';
@@ -124,8 +124,11 @@ const changesOfSplit = {
   effects(input: JsonObject, { current }: RecordedAction) {
     const after = toSplitStatement(input as SplitInput);
     const hasOtherPapers = current && current.receipt?.sha256 !== after.evidence?.sha256;
+    const figures = describeFigures(after, [after, current]);
+    const typedRows = indexBy((input as SplitInput).rows, 'enterpriseId');
     return {
-      ...describeFigures(after, [after, current]),
+      ...figures,
+      members: figures.members.map((row) => ({ ...row, ...ifSet({ extra: typedRows.get(row.enterpriseId)?.extra }) })),
       ...pick(after, ['kind', 'settlement', 'amount']),
       paid: undefined,
       splitNumber: undefined,

@@ -18,7 +18,9 @@ const withOwnReceipt = <Cited extends Pick<Version, 'evidence'>>(cited: Cited): 
   cited.evidence ? { ...cited, evidence: { ...cited.evidence, seesLists: true } } : cited;
 
 const pickTypedFigures = (version: Version, own: Own) => ({
-  ...withOwnReceipt(pick(version, ['amount', 'tax', 'total', 'saved', 'rows', 'paidBy', 'evidence'])),
+  ...withOwnReceipt(
+    pick(version, ['amount', 'tax', 'total', 'saved', 'rows', 'shareAdjustments', 'paidBy', 'evidence']),
+  ),
   parts: version.parts.map((part) =>
     own.includes(part.enterpriseId) || part.objectedToPayerAt ? part : omit(part, ['objection']),
   ),

@@ -47,6 +47,17 @@ function simplify(split: SplitInput): SplitInput {
   return { ...omit(split, ['tax', 'shopPrice', 'refund']), paid: toMoney(kept), rows, ...lowered };
 }
 
+/** Lists the rows that have an extra, or whose share a refund lowers. The rows' refunds add up to the whole refund. */
+export function listShareAdjustments(split: SplitInput) {
+  const before = listShares(split);
+  const after = listShares(simplify(split));
+  return split.rows.flatMap(({ enterpriseId, extra }, index) => {
+    const refunded = (before[index] ?? 0) - (after[index] ?? 0);
+    const refund = refunded === 0 ? undefined : money(refunded, split.paid.currency);
+    return (extra ?? refund) ? { enterpriseId, ...ifSet({ extra, refund }) } : [];
+  });
+}
+
 /** A typed share includes tax. That tax is stated for each row, so that the share stays exact to the cent. */
 function toRows(split: SplitInput): Pick<RecordStatement, 'rows' | 'rowTaxes'> {
   const { paid, tax } = split;
