@@ -29,8 +29,8 @@ export class Damages {
   /** The damaged lines since the last intact event. Each may have been an event, whose absence is then no news. */
   private damagedLineCount = 0;
   /**
-   * The damage that was noted for a line with a party's name that does not follow its event. It counts as moved, unless
-   * the next event shows that its own event is missing.
+   * An export has a party's name on a line of its own, after its event. This is the damage that was noted for such a
+   * line in another place. It counts as moved, unless the next event shows that its own event is missing.
    */
   private strayName: Damage | undefined;
 

@@ -50,8 +50,9 @@ const newsOfTimeOrPlace: readonly News['became'][] = [
 export function showNews({ t }: MemberVisit, { became, title }: News, particulars: Paragraph['sentences']): Shown {
   if (privateNews.includes(became)) return { title: title ? t('push.news', { title }) : t('push.checkAccount') };
   if (newsOfTimeOrPlace.includes(became)) return { sentences: particulars };
+  // The headline says only that it was corrected. That of a new split adds what to do: "Check your share".
   if (became === 'SPLIT_CORRECTED') return { sentences: [t('message.news.SPLIT_ENTERED.subject', { title })] };
-  // The usual headline asks to check an order by phone within a day, since it then becomes binding. That is true only
-  // after a mail or a text message, so a notification asks to confirm the order instead.
+  // An officer entered this order after a phone call. The usual headline asks to check it within a day, since it then
+  // becomes binding. That is true only after a mail or a text message, so a notification asks to confirm it instead.
   return became === 'PHONE_ORDER' ? { title: t('message.news.PHONE_ANSWER.subject', { title }) } : undefined;
 }

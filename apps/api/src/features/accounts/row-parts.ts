@@ -50,6 +50,7 @@ export function partSuggester({ known, parts, list: { currency } }: ComparedList
     const partyIds = listParties(row);
     if (partyIds.length < 2 || rest === 0) return [];
     const recordedPartyIds = (parts.get(row) ?? []).flatMap((part) => part.partyIds);
+    // A reference names all bills of a debt that was corrected (`debtBillIds`).
     const referredBillIds = row.referred
       .flatMap(({ paymentReference }) => billsByReference.get(paymentReference) ?? [])
       .flatMap(({ id, debtBillIds = [id] }) => debtBillIds);
@@ -59,7 +60,8 @@ export function partSuggester({ known, parts, list: { currency } }: ComparedList
       const referredBills = uniqBy([...billsOnDay, ...openItems], ({ id }) => id).filter(({ id }) =>
         referredBillIds.includes(id),
       );
-      // A party that owed nothing on the row's day may have paid in advance.
+      // A party that owed nothing on the row's day may have paid in advance. It is not asked to pay an item that
+      // `isSetAside`, such as a disputed one.
       const askedBills = billsOnDay.length > 0 ? billsOnDay : openItems.filter(({ isSetAside }) => !isSetAside);
       const bills = referredBills.length > 0 ? referredBills : askedBills;
       const amounts = bills.map(({ open }) => Math.round(Number(open) * 10 ** currencyDigits(currency)));

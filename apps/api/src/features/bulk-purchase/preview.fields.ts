@@ -1,5 +1,6 @@
 // The query `knownPriceDeal` calculates the price that members would be offered in a bulk purchase, and what they would
-// pay alone. The form that opens a purchase shows this while a coordinator is still typing.
+// pay alone. The form that opens a purchase shows this while a coordinator is still typing. The "price
+// alone" is what a member would pay by itself.
 import { Value } from '@sinclair/typebox/value';
 import {
   associationStream,

@@ -143,6 +143,7 @@ export class PushSearch {
       // The session may have ended since this search began.
       const isDue = due.length > 0 && !(await this.hasEnded(device));
       const push = isDue && (await writeOnce(plan));
+      // A device remembers each topic that it was `told` of by a short hash, the topic's "mark".
       const told = updateMarks(device, open, due, now);
       if (push) updates.push({ device, push, record: recordAsPushed(device, open, due, models.clock.now()) });
       else if (!isEqual(told, device.told)) updates.push({ device, record: { told } });

@@ -26,7 +26,10 @@ const mostUnlabelledParts = 3;
 
 const isUsed = ({ meaning }: ListColumn): boolean => meaning !== 'none';
 
-/** Whether a row has the same headings as the grid. A file can hold several tables, whose rows have other headings. */
+/**
+ * Whether a row has the same headings as the grid. A file can hold several tables, whose rows have other headings. The
+ * API cuts a column's heading to 60 characters.
+ */
 export const fitsColumns = ({ headings }: ListRow<unknown>, columns: readonly ListColumn[]): boolean =>
   headings !== undefined &&
   columns.every(({ column, heading }) => textIn(headings[columnIndex(column)]).slice(0, 60) === heading);
@@ -35,6 +38,7 @@ export function Grid<Value>({ of: list, resultColumns }: Props<Value>) {
   const { t } = useVisit();
   const columns = list.columns.length > mostColumnsInOrder ? partition(list.columns, isUsed).flat() : list.columns;
   const pages = chooseSamples<ListRow<Value>>([...list.rows, ...(list.unreadRows ?? [])]);
+  // `said` has the settings that the person chose in the preview, by their names.
   const page = Math.max(0, Math.min(pages.length - 1, Math.trunc(Number(list.said['page.GRID'])) || 0));
   return (
     <>

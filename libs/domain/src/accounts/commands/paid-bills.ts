@@ -2,7 +2,8 @@
 // payment's text can also have payment references, which are numbers that identify a bill.
 //
 // A bill is an item of the kind OBLIGATION with `minor` above zero. `left` is the part that was not reversed, and
-// `lost` the part that was written off. A "debt" is a first bill with all bills that replace or raise it.
+// `lost` the part that was written off. An item with `undoes` is a reversal, and no bill of its own. A "debt" is a
+// first bill with all bills that replace or raise it.
 import { uniq } from 'es-toolkit';
 import { findPaymentReferences } from '@jointly/kernel';
 import { makePaymentReference } from '../rules/payment-reference';

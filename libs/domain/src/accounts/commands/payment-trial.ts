@@ -98,6 +98,7 @@ export class PaymentTrial {
       itemCount: itemIds.length,
       recovered: toMoney(sumLosses(before) - sumLosses(account)),
       credit: toMoney(credit),
+      // If the credit rises by 30 and nothing of the payment is unused (`open`), all 30 were freed.
       freed: toMoney(credit - getOrThrow(account.items, entry.itemId).open),
     };
   }

@@ -52,6 +52,7 @@ export class DailyLoss {
     const { items } = this.account;
     const changingItems = allItems(items).filter(({ changed }) => changed.length > 0);
     return getMatches(this.account, itemId).flatMap((match) => {
+      // The written-off item is the match's credit if the book owes it, as with a supplier's invoice.
       const credit = getOrThrow(items, match.debit === itemId ? match.credit : match.debit);
       if (isLossItem(credit)) return [];
       const findStart = (posting: Item) => latest(requireItemDate(posting), requireItemDate(credit));
@@ -60,8 +61,9 @@ export class DailyLoss {
           .filter((change) => isSameMatch(change, match))
           .map(({ minor }) => ({ at: findStart(item), minor: -minor })),
       );
-      // The match has its present amount. Without the later changes, that gives the amount with which it began.
-      return [{ at: findStart(items.get(match.by) ?? credit), minor: -match.minor - sumMinor(changes) }, ...changes];
+      // A match that has 30 now and was lowered by 10 began with 40. It took 40 off the bill, and later gave 10 back.
+      const firstAmount = match.minor + sumMinor(changes);
+      return [{ at: findStart(items.get(match.by) ?? credit), minor: -firstAmount }, ...changes];
     });
   }
 }

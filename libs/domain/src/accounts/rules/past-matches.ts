@@ -3,9 +3,12 @@
 // A match says how much of a `debit`, such as a bill, a `credit` settles, such as a payment or a write-off. `by` names
 // the posting that made it, and an item's `changed` lists what its posting did to earlier matches. A write-off is
 // "recovered" as far as money takes its place. A `Draft` is the working copy of an account during a posting.
+//
+// An item's `left` is the part that was not reversed, and `open` is the part of that which is not matched. A payment of
+// 40 that settles a bill has 40 left and 0 open. A change with `minor` below zero lowered a match.
 import { uniq } from 'es-toolkit';
 import { sumMinor } from '@jointly/kernel';
-import type { Item } from '../state/account';
+import type { Item, Match } from '../state/account';
 import type { Draft } from './draft';
 
 /** The items that are or once were matched with any of these. */
@@ -19,29 +22,39 @@ export const listCounterparts = (draft: Draft, items: readonly Item[]): Item[] =
 /** What an item's posting changed of matches. For the item that is being posted, these are the changes so far. */
 export const listChanges = (draft: Draft, { itemId, changed }: Item) => (itemId === draft.by ? draft.changes : changed);
 
+const isUnreversedPayment = ({ kind, left }: Item): boolean => kind === 'PAYMENT' && left > 0;
+
+const lowersMatchOf = (itemId: string, { debit, credit, minor }: Match): boolean =>
+  minor < 0 && [debit, credit].includes(itemId);
+
 /**
  * How much of a write-off later payments of these bills have replaced. If 100 were written off and 40 then paid, that
  * is 40. This much may not be written off again without a new approval.
  */
 export function sumRecovered(draft: Draft, { itemId }: Item, bills: readonly Item[]): number {
   const changes = listCounterparts(draft, bills)
-    .filter(({ kind, left }) => kind === 'PAYMENT' && left > 0)
+    .filter(isUnreversedPayment)
     .flatMap((payment) => listChanges(draft, payment));
-  return -sumMinor(changes.filter(({ debit, credit, minor }) => minor < 0 && [debit, credit].includes(itemId)));
+  return -sumMinor(changes.filter((change) => lowersMatchOf(itemId, change)));
 }
 
+/** Only a write-off with an unused part can cover a bill again. One that was reversed has none. */
+const isUnusedWriteOff = ({ kind, open }: Item): boolean => kind === 'WRITE_OFF' && open > 0;
+
 /**
- * When a correction lowers a debt, the credit that it frees can take the place of a write-off on another part of the
- * debt. If the lowered amount is billed again, this frees up to `limit` of that credit, so that the write-off can cover
- * its part again.
+ * Frees up to `limit` of a credit that a correction had put in the place of a write-off. If the credit took that place
+ * on several bills, only the first of them gives it back.
+ *
+ * Example: a bill of 800 is written off and then raised by 100, which the member's credit settles. A correction takes
+ * the increase back, so the freed 100 go to the first bill, and the loss falls to 700. When the increase is billed
+ * again, this frees the 100 for it, and the write-off can cover all 800 again.
  */
 export function undoRecovery(draft: Draft, creditId: string, correction: Item, limit: number): void {
-  const recoveries = correction.changed.filter(
-    ({ credit, minor }) => minor < 0 && draft.item(credit).kind === 'WRITE_OFF' && draft.item(credit).open > 0,
-  );
-  const recoveredIds = recoveries.map(({ debit }) => debit);
-  const match = draft
-    .getMatches(creditId)
-    .find(({ debit, credit, by }) => credit === creditId && by === correction.itemId && recoveredIds.includes(debit));
+  const recoveredBillIds = correction.changed
+    .filter(({ credit, minor }) => minor < 0 && isUnusedWriteOff(draft.item(credit)))
+    .map(({ debit }) => debit);
+  const replacedWriteOff = ({ debit, credit, by }: Match) =>
+    credit === creditId && by === correction.itemId && recoveredBillIds.includes(debit);
+  const match = draft.getMatches(creditId).find(replacedWriteOff);
   if (match) draft.reduce(match, limit);
 }

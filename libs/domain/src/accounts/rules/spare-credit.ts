@@ -1,6 +1,6 @@
 // Says how much of a credit on an account, such as a payment, may still settle bills. A refund that waits for approval
 // reserves an amount of all credits together. If credits of 60 and 40 are open and a refund of 70 waits, only 30 of
-// either are spare.
+// either are spare. A credit's `open` is the part that settles nothing yet.
 import { clamp, sumBy } from 'es-toolkit';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { Item, OpenAccount } from '../state/account';
@@ -24,7 +24,8 @@ export function spareAmount(
   if (kind === 'WRITE_OFF' || bound) return open;
   const claimedOfOthers = sumBy([...claimed], ([id, minor]) => {
     const other = getOrThrow(account.items, id);
-    return id !== creditId && !other.bound && other.payer?.id === payer?.id ? Math.min(minor, other.open) : 0;
+    const isFreeCreditOfSamePayer = !other.bound && other.payer?.id === payer?.id;
+    return id !== creditId && isFreeCreditOfSamePayer ? Math.min(minor, other.open) : 0;
   });
   const lackedBefore = payer ? 0 : Math.min(correction?.lackingCredit ?? 0, reservedCredit(account));
   return clamp(freeCredit(account, payer) + lackedBefore - claimedOfOthers, 0, open);

@@ -5,7 +5,7 @@
 //
 // A match says how much of one item another settles, and `by` names the posting that made it. An item's `changed` lists
 // what its posting did to earlier matches, and `nth` is its place in the order of posting. A voiding `undoes` its
-// paper.
+// paper, which then has nothing `left`. A credit note `undoes` a part of its invoice. `open` is the unmatched part.
 import { partition } from 'es-toolkit';
 import type { Item, Items, Match } from '../state/account';
 import { billsOfDebt, findDebtId } from '../state/debts';
@@ -41,11 +41,11 @@ export function settleLikeVoidedPaper(draft: Draft, paper: Item): void {
 export function settleLikeVoidedNote(draft: Draft, note: Item): void {
   const { items, whose } = draft.account;
   if (whose.party.kind !== 'SUPPLIER' || note.kind !== 'OBLIGATION' || !note.action) return;
-  const voiding = itemsOfAction(items, note.action).findLast(
-    ({ undoes = '' }) => items.get(undoes)?.undoes === note.undoes,
-  );
+  const invoiceId = note.undoes;
+  const voidsNoteOfInvoice = ({ undoes: voidedId = '' }: Item) => items.get(voidedId)?.undoes === invoiceId;
+  const voiding = itemsOfAction(items, note.action).findLast(voidsNoteOfInvoice);
   if (!voiding) return;
-  const freedIds = draft.changes.flatMap((change) => (change.minor < 0 ? findOtherSide(change, note.undoes) : []));
+  const freedIds = draft.changes.flatMap((change) => (change.minor < 0 ? findOtherSide(change, invoiceId) : []));
   for (const change of voiding.changed.filter(({ minor }) => minor < 0).toReversed()) {
     const paymentId = [change.debit, change.credit].find((id) => freedIds.includes(id));
     const paperId = findOtherSide(change, paymentId);
@@ -54,6 +54,7 @@ export function settleLikeVoidedNote(draft: Draft, note: Item): void {
   }
 }
 
+/** Whether the item is a paper that reverses nothing, and belongs to a debt that an earlier paper began. */
 export const isEnteredAgain = (items: Items, item: Item): boolean =>
   item.kind === 'OBLIGATION' && item.undoes === undefined && findDebtId(items, item) !== item.itemId;
 

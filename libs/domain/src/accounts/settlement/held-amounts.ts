@@ -2,8 +2,11 @@
 // billed 900 in December for January's fair owe that from December, but it is January's income.
 //
 // Bills keep their dates. To "hold" an amount, a transfer on the bill's day moves it to the account `action`, which is
-// in the balance sheet. The campaign's end "releases" it by moving it back. Campaigns that a release of Jointly up to
-// 0.7 opened hold nothing.
+// in the balance sheet. The campaign's end "releases" it by moving it back. Campaigns that were opened with Jointly
+// 0.7 or earlier hold nothing.
+//
+// `postTransfer` credits `against` and debits `to`. So holding the 900 posts −900, which lowers the income, and
+// releasing them posts 900.
 import { pick } from 'es-toolkit';
 import { money, negateMoney, type Instant, type Money, type RecordedEvent } from '@jointly/kernel';
 import type { Reaction } from '../../framework/process-manager';

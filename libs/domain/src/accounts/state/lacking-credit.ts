@@ -14,6 +14,7 @@ export function withLackingCredit(
   before: OpenAccount,
   { itemId, kind, undoes }: Pick<Posting, 'itemId' | 'kind' | 'undoes'>,
 ): OpenAccount {
+  // A correction is an obligation that `undoes` an earlier one. Waiting payouts are among the `entered` items.
   if (kind !== 'OBLIGATION' || undoes === undefined || before.entered.isEmpty()) return account;
   const lackingCredit = -freeCredit(before);
   if (lackingCredit <= 0) return account;

@@ -18,6 +18,7 @@ import { isShareOfOutlay } from './records';
  * @returns undefined if there is no such bill
  */
 export function findReopenedShare(account: OpenAccount, record: Action): Pick<Item, 'open' | 'lost'> | undefined {
+  // These are the outlay itself, which is a credit, and the bills that take it back. Reversals (`undoes`) are left out.
   const outlays = itemsOfAction(account.items, record).filter(
     (item) => isOutlay(item) && item.kind === 'OBLIGATION' && item.undoes === undefined,
   );
