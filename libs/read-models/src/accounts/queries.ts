@@ -165,8 +165,8 @@ export class AccountQueries {
   /** By how much a party's account is in its favour, in minor units. */
   async credit(party: string, book: string | null = null): Promise<number> {
     const total = this.reader.from('monthTotals', { book, account: `party:${party}`, month: allTime });
-    const balance = (await total.select('minor').executeTakeFirst())?.minor ?? 0;
-    return Math.max(0, -balance);
+    const balance = await total.select(sql<number>`coalesce(sum(minor), 0)`.as('minor')).executeTakeFirstOrThrow();
+    return Math.max(0, -balance.minor);
   }
 
   /** The debts of a party, in all books, that are overdue or of which something was written off. */

@@ -149,11 +149,11 @@ describe('The page for a member’s money', () => {
 
   it('shows a credit with the association while a consortium’s bill is open', async () => {
     const bills = [{ id: 'item_1', open: etb('500.00'), book: { id: 'consortium_1' } }];
-    const answer = () => ({ enterprise: { bills }, latest: { nodes: [{ balance: etb('-80.00') }] } });
+    const answer = () => ({ enterprise: { bills, owed: { credit: etb('80.00') } } });
     expect(await shown(visitBy([], answer, { firm }), 'money')).toMatch(/You have a credit of \D*80/);
   });
 
-  it('shows the present balance and the lines, the latest first', async () => {
+  it('shows the present credit and the lines, the latest first', async () => {
     const line = (at: string, amount: string, balance: string) => ({
       ...{
         at: '2026-02-01T08:00:00.000Z',
@@ -165,7 +165,10 @@ describe('The page for a member’s money', () => {
       ...{ amount: etb(amount), balance: etb(balance) },
     });
     const nodes = [line('2026-02-01', '-7.00', '-18.00'), line('2026-01-01', '-8.00', '-11.00')];
-    const answer = () => ({ latest: { nodes }, memberStatement: { nodes, pageInfo: noMore } });
+    const answer = () => ({
+      enterprise: { owed: { credit: etb('18.00') } },
+      memberStatement: { nodes, pageInfo: noMore },
+    });
     const html = await shown(visitBy([], answer, { firm }), 'money');
     expect(html.match(/18\.00|[78]\.00/g)).toEqual(['18.00', '7.00', '18.00', '8.00']);
     expect(html.match(/\w+ 1 \(booked [^)]+\)/g)).toEqual(['January 1 (booked February 1)']);
