@@ -105,7 +105,7 @@ test('An association shows members its track record, and a member gives a lender
       });
       const [home] = await signIn(server, village, [bekele.by]);
       await home.locator('#record > summary').click();
-      await home.getByRole('link', { name: 'The association’s record' }).click();
+      await home.getByRole('link', { name: 'The association’s track record' }).click();
       expect(await home.getByRole('row').filter({ hasText: 'Orders delivered on time' }).innerText()).toMatch(
         /1 of 1[^]*0 of 1/,
       );
@@ -233,7 +233,7 @@ test('An association shows members its track record, and a member gives a lender
   });
 });
 
-test('The association’s record gets a tab for the new year at local midnight', async () => {
+test('The association’s track record gets a tab for the new year at local midnight', async () => {
   await moveClock(server, '2029-12-31T21:30:00Z');
   const [page] = await signIn(server, village, [village.by.coordinator]);
   await page.goto(`${server.url}/mill/records`);

@@ -27,5 +27,5 @@ test('A coordinator is offered every start while nothing runs, and later those o
   // A price list is the first step to an order round.
   const { agreementId } = await proposed(village);
   expect((await readMain('/actions')).match(starts)).toEqual(['Order from a price list', 'Share equipment']);
-  expect((await readMain(`/rounds/${agreementId}`)).match(/What you entered that still waits/g)).toHaveLength(1);
+  expect((await readMain(`/rounds/${agreementId}`)).match(/Your entries that need approval/g)).toHaveLength(1);
 }, 120_000);

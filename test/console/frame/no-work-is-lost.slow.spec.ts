@@ -78,7 +78,7 @@ it('A refused form keeps its attachment, and saves it when it is sent again', as
   await treasurer.getByLabel('Total with tax').fill('nine hundred');
   await treasurer.locator('input[type=file]').setInputFiles(paper);
   await press(treasurer, 'Record invoice');
-  expect(await readAlert(treasurer)).toContain('is not one figure');
+  expect(await readAlert(treasurer)).toContain('can’t be read as a number');
   expect(await treasurer.locator('input[type=file][required]').count()).toBe(0);
   // The API takes no invoice without its paper.
   await send(treasurer, 'Record invoice', { 'Total with tax': '960' });

@@ -34,7 +34,9 @@ test('A check of a saving that nobody can do is no task, until somebody can', as
     for (const person of [coordinator, treasurer, delegate]) {
       const open = await signedIn(server, person);
       for (const path of ['tasks', 'tasks/others', `equipment/${assetId}`])
-        expect(await (await open(`/village/${path}`)).text()).not.toMatch(/that still waits|Nobody can approve/);
+        expect(await (await open(`/village/${path}`)).text()).not.toMatch(
+          /Your entries that need approval|Nobody can approve/,
+        );
     }
   });
 

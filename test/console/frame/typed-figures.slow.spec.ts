@@ -27,7 +27,9 @@ describe('A typed number that can be read in two ways', () => {
     const opens = coordinator.locator('form', { has: coordinator.locator('[name="title"]') }).locator('button');
     await opens.click();
     const why = coordinator.getByRole('alert');
-    expect(await why.innerText()).toBe('« 2.000 » peut vouloir dire 2\u202f000 ou 2. Écrivez l’un des deux.');
+    expect(await why.innerText()).toBe(
+      '« 2.000 » peut vouloir dire 2\u202f000 ou 2. Saisissez le nombre de l’une de ces façons, ou corrigez-le.',
+    );
     expect(await coordinator.locator('[aria-invalid]').getAttribute('name')).toBe('terms.minimumQuantity.value');
     await fill('terms.minimumQuantity.value', '2000');
     await opens.click();

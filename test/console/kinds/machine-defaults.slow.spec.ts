@@ -37,7 +37,7 @@ test('The forms of a machine ask for what they can’t know, so that nobody pays
     await by.treasurer.does('decide', { decisions: [{ proposalId, verdict: 'AGAINST', reason: 'We agreed on 10.' }] });
     await shows(coordinator, address, 'These figures were rejected');
     expect(await submit(coordinator, { 'Price for members': '10' })).toBe('');
-    await shows(treasurer, address, /Counts as saved, not as estimated\s+Yes/i);
+    await shows(treasurer, address, /Documents prove the saving\s+Yes/i);
     await approve(treasurer, address);
   });
 

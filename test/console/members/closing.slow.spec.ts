@@ -164,7 +164,9 @@ test('An association closes, nobody becomes late meanwhile, and it is reopened',
     expect(await open(coordinator, '')).not.toMatch(/First steps|New purchase|nobody can approve/);
     expect(await open(member, 'money')).not.toContain('I have paid');
     for (const path of ['money', 'money/receive', 'members', 'recorded'])
-      expect(await open(coordinator, path)).not.toMatch(/Import a|Record (a )?payment|Tick what|Add payment details/);
+      expect(await open(coordinator, path)).not.toMatch(
+        /Import a|Record (a )?payment|Tick what|Add payment details|Add the account/,
+      );
     for (const path of 'purchases rounds equipment sales campaigns consortia marks clusters money/dues'.split(' ')) {
       await open(coordinator, path);
       const buttons = coordinator.locator('main a.btn:has(path[d="M12 5v14M5 12h14"])');

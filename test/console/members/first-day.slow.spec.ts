@@ -165,12 +165,12 @@ test('Two people import their list of members on an association’s first day, a
     // Only the script can keep what was typed: the server refuses this form before it has read it.
     if (page !== coordinator) {
       const buffer = Buffer.alloc(10.5 * 1_048_576, '%PDF-1.7 ');
-      await page.getByLabel('Signed paper').setInputFiles({ ...paper, buffer });
+      await page.getByLabel('Signed document').setInputFiles({ ...paper, buffer });
       await press(page, 'Save');
       await page.getByRole('alert').getByText('10 MB').waitFor();
       expect(await page.getByLabel('Name').first().inputValue()).toBe('Late Press');
     }
-    await page.getByLabel('Signed paper').setInputFiles(paper);
+    await page.getByLabel('Signed document').setInputFiles(paper);
     await press(page, 'Save');
     await page.getByText('62 members', { exact: true }).waitFor();
   });
@@ -180,7 +180,7 @@ test('Two people import their list of members on an association’s first day, a
     await coordinator.getByRole('link', { name: 'Late Press' }).click();
     await choose(coordinator, 'Add an officer as contact person');
     await coordinator.getByLabel('Officer').selectOption({ label: 'Almaz' });
-    await coordinator.getByLabel('Signed paper').last().setInputFiles(paper);
+    await coordinator.getByLabel('Signed document').last().setInputFiles(paper);
     await coordinator.getByRole('button', { name: 'Save' }).last().click();
     await coordinator
       .locator('section', { has: coordinator.getByRole('heading', { name: 'Almaz' }) })

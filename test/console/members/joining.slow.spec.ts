@@ -71,7 +71,7 @@ describe('The pages for people who ask to join', () => {
       expect(await textOf(second)).toContain('No number is filled in');
       await second.getByLabel('Number from Dan Reed').fill('0000');
       await press(second, 'Let them in');
-      expect(await textOf(second)).toMatch(/Dan Reed: This is not the number.*Tries left: 4/);
+      expect(await textOf(second)).toMatch(/Dan Reed: This number is wrong.*Tries left: 4/);
       await send(second, 'Let them in', { 'Number from Dan Reed': ` ${number.slice(0, 2)} ${number.slice(2)}` });
     });
 

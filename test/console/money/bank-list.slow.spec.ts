@@ -18,7 +18,7 @@ test('A treasurer uploads a bank statement, previews its rows, and enters them a
   const bring = async (name: string, text: string | Buffer, page = treasurer): Promise<void> => {
     await page.goto(`${server.url}/village/money/bank`);
     const buffer = Buffer.from(text);
-    await page.getByLabel(/^Choose the bank’s list/).setInputFiles({ name, mimeType: 'text/csv', buffer });
+    await page.getByLabel(/^Choose a bank statement/).setInputFiles({ name, mimeType: 'text/csv', buffer });
     await page.getByRole('button', { name: 'Preview' }).click();
     await confirmColumns(page);
   };
@@ -40,6 +40,8 @@ test('A treasurer uploads a bank statement, previews its rows, and enters them a
     await lookAt(treasurer, async (shown) => {
       const another = shown.getByLabel('Another member').first();
       expect(await another.evaluate((field) => getComputedStyle(field).opacity)).toBe('1');
+      // A narrower field cuts off its placeholder.
+      expect((await another.boundingBox())!.width).toBeGreaterThan(200);
     });
     await treasurer.getByLabel('Another member').first().fill('Presser 0');
     await treasurer.getByRole('button', { name: /^Enter/ }).click();
@@ -85,8 +87,8 @@ test('A treasurer uploads a bank statement, previews its rows, and enters them a
     const entries = () => coordinator.goto(`${server.url}/village/money/confirm`).then(() => entry('SERVICE').count());
     await eventually(entries, (count) => count === 4);
     expect(await entry('−3.34').innerText()).toContain('Bank fees');
-    expect(await entry(corrected).innerText()).toMatch(/The bank’s list says\W+2025-12-28/);
-    expect(await entry('250.00').innerText()).toMatch(/Rows left out of the bank’s list\W+4/);
+    expect(await entry(corrected).innerText()).toMatch(/The bank statement says\W+2025-12-28/);
+    expect(await entry('250.00').innerText()).toMatch(/Rows left out of the bank statement\W+4/);
     const papers = ['120.00', corrected].map((amount) => entry(amount).getByRole('link', { name: /^View/ }).count());
     expect(await Promise.all(papers)).toEqual([1, 0]);
   });

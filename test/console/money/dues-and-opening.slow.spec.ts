@@ -154,7 +154,7 @@ test('A treasurer enters the opening balances, charges dues, and records the fir
       await open(treasurer, 'money/bank');
       const buffer = Buffer.from('Date;Text;Amount\n2026-01-02;LEDGER FEE;-3,50\n2026-01-03;CREDIT INTEREST;12,25');
       await treasurer
-        .getByLabel(/^Choose the bank’s/)
+        .getByLabel(/^Choose a bank statement/)
         .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer });
       await press(treasurer, /^Preview/);
       await confirmColumns(treasurer);
@@ -172,7 +172,9 @@ test('A treasurer enters the opening balances, charges dues, and records the fir
   await step('is proposed the category that the bank’s text had last, and books a row as a refund', async () => {
     await open(treasurer, 'money/bank');
     const buffer = Buffer.from('Date;Text;Amount\n2026-01-04;LEDGER FEE JAN 77;-4,00\n2026-01-04;FEE RETURNED;4,00');
-    await treasurer.getByLabel(/^Choose the bank’s/).setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer });
+    await treasurer
+      .getByLabel(/^Choose a bank statement/)
+      .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer });
     await press(treasurer, /^Preview/);
     await confirmColumns(treasurer);
     await treasurer.getByLabel('Or record as income').selectOption('Refund: Bank fees');

@@ -67,7 +67,7 @@ test('A statement that is imported weeks later does what its payments would have
   await step('shows in the preview what each row will do', async () => {
     await treasurer.goto(`${server.url}/village/money/bank`);
     const file = { name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(text) };
-    await treasurer.getByLabel(/^Choose the bank’s list/).setInputFiles(file);
+    await treasurer.getByLabel(/^Choose a bank statement/).setInputFiles(file);
     await treasurer.getByRole('button', { name: 'Preview' }).click();
     await confirmColumns(treasurer);
     for (const words of [recovery, 'Presser 1 Flour']) expect(await read(treasurer)).toContain(words);

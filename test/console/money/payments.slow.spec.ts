@@ -142,7 +142,7 @@ test('A treasurer records, writes off, reverses and corrects payments of two bil
     await send(treasurer, 'Record an expense');
     await typeRent('1000');
     expect(await alertAfter('Record an expense')).toMatch(/may be recorded already: Expense, 1,000\.00 ETB.*V-7/);
-    await treasurer.getByLabel('Yes, this is other money').check();
+    await treasurer.getByLabel('Yes, this is a separate entry').check();
     await send(treasurer, 'Record an expense');
     await open(coordinator, 'money/confirm');
     expect(await words(coordinator, 'Slip 5521')).toContain('20.00 ETB below zero');

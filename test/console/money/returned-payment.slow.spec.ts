@@ -79,7 +79,7 @@ test('A payment that the bank returns leaves its bill late', async () => {
     expect(await open(coordinator, 'money/confirm')).toContain(
       'Returned by the bank: Yes. Its bills keep their due dates.',
     );
-    expect(await read(coordinator)).toMatch(/less payments sent: [-−]30\.00/);
+    expect(await read(coordinator)).toMatch(/minus money out: [-−]30\.00/);
     await coordinator.getByRole('row').filter({ hasText: 'Reversal' }).getByRole('checkbox').check();
     await send(coordinator, 'Approve selected');
     expect(await open(treasurer, `money/items/${await findItemId('DUES')}`)).toContain('20 days overdue');
@@ -121,7 +121,7 @@ test('A payment that the bank returns leaves its bill late', async () => {
       reason: 'A typo',
     });
     await by.treasurer.does('reverseItem', { itemId: find('No. 5').id, reason: 'It came back' });
-    expect(await open(coordinator, 'money/confirm')).toMatch(/less payments sent: [-−]25\.00/);
+    expect(await open(coordinator, 'money/confirm')).toMatch(/minus money out: [-−]25\.00/);
   });
 
   await expectSoundLog(server, 'village');

@@ -187,7 +187,7 @@ test('A coordinator and a treasurer run a whole purchase without any other offic
     await member.goto(`${server.url}/village`);
     await member.getByText(/^The account to pay to is not confirmed yet\. Pay in cash to \S/).waitFor();
     await coordinator.goto(`${server.url}/village`);
-    await coordinator.getByRole('link', { name: 'Add payment details' }).waitFor();
+    await coordinator.getByRole('link', { name: 'Add the account that members pay into' }).waitFor();
     await treasurer.goto(`${server.url}/village/money`);
     await treasurer.getByRole('link', { name: 'Add payment details' }).click();
     const account = {

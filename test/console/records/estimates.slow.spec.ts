@@ -71,7 +71,7 @@ test('Two officers who own firms get last year’s results without a third perso
     for (const name of ['Presser 0', 'Presser 1']) await fill(rowOf(coordinator, name), { Quantity: '10' });
     await coordinator.getByLabel('Settled outside').check();
     await coordinator.getByRole('button', { name: /^Calculate/ }).click();
-    expect(await readShown(coordinator)).toContain('With papers or bills, a third person must approve too');
+    expect(await readShown(coordinator)).toContain('With documents or bills, a third person must approve too');
   }
 
   await step('the form’s sale needs no third person without papers', async () => {
@@ -90,7 +90,7 @@ test('Two officers who own firms get last year’s results without a third perso
     await coordinator.getByLabel('Invoice or receipt').setInputFiles(paper);
     await press(coordinator, 'Send for approval');
     expect(await read(treasurer, coordinator.url())).toContain('a third person must approve too');
-    expect(await readShown(treasurer)).toMatch(/since a paper with the price alone .* is missing/);
+    expect(await readShown(treasurer)).toMatch(/since a document with the comparison price .* is missing/);
     await choose(coordinator, 'Withdraw your request');
     expect(await readShown(coordinator)).not.toContain('The member ');
     await read(coordinator, `${home}/tasks`);

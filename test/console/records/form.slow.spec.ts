@@ -49,14 +49,14 @@ describe('The form for a past action, without scripts', () => {
     await page.getByText('Tax and more').click();
     await fill(page, { ...flour, Supplier: 'North Mill', 'Tax on': '51' });
     await page.getByLabel('Invoice or receipt').setInputFiles(paper);
-    await page.getByLabel('Paper with the shop price').setInputFiles(receipt);
+    await page.getByLabel('Document with the shop price').setInputFiles(receipt);
     await fill(rowOf(page, 'Presser 1'), { Quantity: '400 kg' });
     await press(page, 'Fair or campaign');
     await fill(page, { 'Part paid by a grant': '100' });
     for (const button of ['Sale', 'Machine', 'Purchase', 'Add rows']) await press(page, button);
     await fill(rowOf(page, 'Row 5'), { Member: 'presser 1', Quantity: '200' });
     await page.getByLabel('Bill members').check();
-    expect(await send()).toContain('Enter the date of the paper');
+    expect(await send()).toContain('Enter the date of the document');
     await fill(page, { 'Date of that': '2025-12-02' });
     expect(await send()).toContain('Billing needs a registered supplier');
     await page.getByLabel('Settled outside').check();
@@ -100,7 +100,7 @@ describe('The form for a past action, without scripts', () => {
     await begin('Salt');
     await fill(page, { 'Date of that': '2025-12-02' });
     await page.getByLabel('Invoice or receipt').setInputFiles(paper);
-    await page.getByLabel('Paper with the shop price').setInputFiles(receipt);
+    await page.getByLabel('Document with the shop price').setInputFiles(receipt);
     await paste('Presser 0\t400\nPresser 1\t200');
     await send();
     // The sugar had the same supplier, day and total.
@@ -114,7 +114,7 @@ describe('The form for a past action, without scripts', () => {
     await correct('40');
     await treasurer.goto(page.url());
     const papers = await treasurer.locator('.approval a.paper').allInnerTexts();
-    expect(papers.filter((name) => name.includes('price alone'))).toHaveLength(1);
+    expect(papers.filter((name) => name.includes('comparison price'))).toHaveLength(1);
     await village.by.treasurer.does('decide', verdict(await load(proposals), 'AGAINST', 'Wrong freight'));
     await correct('50');
     await approve();
@@ -136,7 +136,7 @@ describe('The form for a past action, without scripts', () => {
     await page.getByLabel(/Uphold the row of Presser 0.*We took less/).check();
     expect(await send()).toBe('');
     await open(`?corrects=${recordId}`);
-    await page.getByLabel('Remove the earlier paper with the price').check();
+    await page.getByLabel('Remove the earlier document with the price').check();
     expect(await send()).toBe('');
     await approve();
     expect(await load('isHard evidence { uri } comparisonEvidence { uri }')).toEqual({
@@ -145,7 +145,9 @@ describe('The form for a past action, without scripts', () => {
       comparisonEvidence: null,
     });
     await page.goto(`${server.url}/village/recorded/${recordId}`);
-    expect(await page.getByRole('link', { name: 'Add papers' }).getAttribute('href')).toContain(`corrects=${recordId}`);
+    expect(await page.getByRole('link', { name: 'Add documents' }).getAttribute('href')).toContain(
+      `corrects=${recordId}`,
+    );
     expect((await load('parts { answer }')).parts).toEqual([{ answer: 'UPHELD' }, { answer: 'NONE' }]);
   });
 

@@ -72,7 +72,7 @@ describeInBrowser('Two officers record what six members did last month', () => {
     await coordinator
       .getByLabel('Invoice or receipt')
       .setInputFiles({ ...paper, buffer: Buffer.from(`%PDF-1.7 ${Object.values(fields).join()}`) });
-    await coordinator.getByLabel('Paper with the').setInputFiles(receipt);
+    await coordinator.getByLabel('Document with the').setInputFiles(receipt);
     await coordinator.getByLabel(money).check();
     await submit(coordinator, 'Send for approval');
     await open(treasurer, coordinator.url());

@@ -45,7 +45,7 @@ test('A new group sees the results of what it did before it was founded', async 
     const pages = [
       [page, `/results${year}`, /Estimated saving\s+150\.00/],
       [page, `/results/details${year}`, /Estimated saving\s+150\.00[^]*3 members did not take part/],
-      [member, '', /Estimated saving\s+75\.00[^]*No payment record yet/],
+      [member, '', /Estimated saving\s+75\.00[^]*No reliability score yet/],
       [member, '/benefits', /estimated saving of 75\.00/],
     ] as const;
     for (const [viewer, path, estimate] of pages)

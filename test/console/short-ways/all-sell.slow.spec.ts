@@ -73,7 +73,7 @@ test('All members sell to a known buyer, and two of them are the only officers',
     expect(await officersPage.content()).toContain('Cocoa');
     expect(await officersPage.content()).not.toContain('Nobody can approve');
     const authorsPage = await openAs(coordinator, 'tasks');
-    expect(await authorsPage.content()).not.toContain('that still waits');
+    expect(await authorsPage.content()).not.toContain('Your entries that need approval');
   });
 
   await step('a member does not see the sheet that waits', async () => {

@@ -37,6 +37,8 @@ describeInBrowser('Two officers and six firms begin on an empty server', () => {
       await ann.getByLabel('Full name').first().fill('Ann');
       await ann.getByLabel('Full name').last().fill('Bea');
       await press(ann, 'Create the association');
+      const link = ann.getByLabel('Send this link to Bea');
+      expect(await link.evaluate((field) => field.scrollHeight - field.clientHeight)).toBe(0);
       await press(ann, 'I am Ann');
       await follow(ann, 'Add your members');
       await ann.getByLabel('Names, one on each line').fill(names);

@@ -103,7 +103,7 @@ describeInBrowser('A member with several bills', () => {
       const buffer = Buffer.from(`Date,Text,Amount\n${lines}`);
       await open(treasurer, '/money/bank');
       await treasurer
-        .getByLabel(/^Choose the bank’s list/)
+        .getByLabel(/^Choose a bank statement/)
         .setInputFiles({ name: 'a.csv', mimeType: 'text/csv', buffer });
       await treasurer.getByRole('button', { name: 'Preview' }).click();
       await confirmColumns(treasurer);
@@ -114,7 +114,7 @@ describeInBrowser('A member with several bills', () => {
     await step('Home with four bills is short, and says nothing twice', async () => {
       const home = await read(await open(phone));
       for (const words of ['351.00', 'Sugar', reference, 'DE89 3704']) expect(home.split(words)).toHaveLength(2);
-      expect(home).toContain('Put it in the message of your transfer');
+      expect(home).toContain('Put this reference in your transfer');
       expect(home).toMatch(/split it.*You saved.*Your group/);
       expect(phone.viewportSize()?.width).toBe(360);
       expect(await phone.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(1_300);

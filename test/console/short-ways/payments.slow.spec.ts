@@ -140,7 +140,7 @@ test('A bank statement with a payout to the treasurer’s firm is imported whole
   await village.by.coordinator.does('decide', verdict(await enterCash(village.by.treasurer, 0, 125)));
   await open(treasurer, 'money/bank');
   const buffer = Buffer.from('Date,Text,Amount\n2026-01-05,PRESSER 0,-40.00\n2026-01-05,PRESSER 3,85.00');
-  await treasurer.getByLabel(/^Choose the bank’s list/).setInputFiles({ name: 'a.csv', mimeType: 'text/csv', buffer });
+  await treasurer.getByLabel(/^Choose a bank statement/).setInputFiles({ name: 'a.csv', mimeType: 'text/csv', buffer });
   await treasurer.getByRole('button', { name: 'Preview' }).click();
   await confirmColumns(treasurer);
   await treasurer.getByRole('radio', { name: /Presser 0/ }).check();

@@ -73,7 +73,7 @@ test('Members buy at a known price from the coordinator’s firm', async () => {
     const permit = { role: 'AUDITOR', scope: { purpose: 'Grant' }, end: '2026-03-01T00:00:00Z' };
     const [auditor] = await signIn(server, village, [await giveRole(server, village, 'selam@donor', permit)]);
     await read(auditor, address);
-    expect(await auditor.getByRole('main').textContent()).toContain('Stated together with the offer');
+    expect(await auditor.getByRole('main').textContent()).toContain('proves this shop price');
     expect(await read(auditor, `${home}/audit/findings`)).toContain('A baseline corrected after an offer');
   });
 

@@ -36,7 +36,9 @@ test('A purchase at a known price, with two officers who are members', async () 
     expect(await read(coordinator, address)).toContain('The offer says 7.50.');
     await coordinator.getByRole('link', { name: 'Correct the purchase' }).click();
     await send(coordinator, 'Send for approval', { 'Price per unit': '7.50' });
-    expect(await read(treasurer, address)).toMatch(/7\.50[^]*not as estimated\s*yes[^]*Paper with the price alone/i);
+    expect(await read(treasurer, address)).toMatch(
+      /7\.50[^]*Documents prove the saving\s*yes[^]*Document with the shop price/i,
+    );
     await send(treasurer, 'Approve');
   });
 
@@ -63,7 +65,7 @@ test('A purchase at a known price, with two officers who are members', async () 
     await read(coordinator, `${address}/price`);
     await coordinator.getByRole('link', { name: 'Fill in the correction' }).click();
     await send(coordinator, 'Send for approval', { 'At least': '120' });
-    expect(await read(treasurer, address)).toMatch(/Largest quantity\s*500[^]*600[^]*Paper with the price alone/);
+    expect(await read(treasurer, address)).toMatch(/Largest quantity\s*500[^]*600[^]*Document with the shop price/);
     await send(treasurer, 'Approve');
     await read(coordinator, address);
     await send(coordinator, 'Confirm purchase');
@@ -80,7 +82,7 @@ test('A purchase at a known price, with two officers who are members', async () 
     await treasurer.getByLabel('No, share what').check();
     await treasurer.getByLabel('Invoice number').fill('S-1');
     await treasurer.getByRole('button', { name: 'Accept delivery' }).click();
-    expect(await treasurer.getByRole('main').innerText()).toContain('both its number and its paper');
+    expect(await treasurer.getByRole('main').innerText()).toContain('Enter the invoice’s number and attach');
     await treasurer.getByLabel('PDF of the invoice').setInputFiles(paper);
     await send(treasurer, 'Accept delivery', { 'Invoice number': 'S-1', 'Tax on goods': '10', 'Tax on freight': '10' });
     expect(await read(treasurer, address)).toMatch(/4,169\.00/);
@@ -152,7 +154,7 @@ test('A purchase whose orders are confirmed late, and whose costs change', async
   expect(await coordinator.getByRole('main').innerText()).toContain('That gap is unusually large');
   await send(coordinator, 'Send for approval', { 'Price per unit': '8', 'Members’ max': '' });
   const [address, purchaseId] = /.*(purchase_\w+)/.exec(coordinator.url())!;
-  expect(await read(treasurer, address)).toMatch(/maximum price per unit[^]*8\.40/);
+  expect(await read(treasurer, address)).toMatch(/most that members pay per unit[^]*8\.40/);
   await send(treasurer, 'Approve');
 
   async function correctInvoice(goods: number): Promise<string> {

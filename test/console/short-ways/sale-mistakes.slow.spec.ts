@@ -165,7 +165,7 @@ test('A new sale can’t be sent until its buyer is named', async () => {
   await page.goto(`${server.url}/village/sales/new`);
   await fill(page, { Product: 'Cocoa', Target: '600', Unit: 'kg', 'Buyer pays': '10', 'Traders pay': '8' });
   await fill(page, { 'Last day for promises': '2026-01-08', 'Last day for deliveries': '2026-01-20' });
-  await page.getByLabel('Paper with the buyer’s').setInputFiles(paper);
+  await page.getByLabel('Document with the buyer’s').setInputFiles(paper);
   await expect(page.getByRole('button', { name: 'Create sale' }).click()).rejects.toThrow('name="supplierName"');
 });
 

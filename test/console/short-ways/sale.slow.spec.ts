@@ -65,8 +65,8 @@ describeInBrowser('Six members sell cocoa to a known buyer', () => {
     await coordinator.goto(`${server.url}/village/sales/new`);
     await fill(coordinator, { Product: 'Cocoa', Target: '600', Unit: 'kg', 'Buyer pays': '10', 'Traders pay': '8' });
     await fill(coordinator, { 'Last day for promises': '2026-01-10', 'Last day for deliveries': '2026-01-20' });
-    await coordinator.getByLabel('Paper with the buyer’s').setInputFiles(newFile());
-    await coordinator.getByLabel('Paper with the traders’').setInputFiles(newFile());
+    await coordinator.getByLabel('Document with the buyer’s').setInputFiles(newFile());
+    await coordinator.getByLabel('Document with the traders’').setInputFiles(newFile());
     await submit(coordinator, 'Create sale');
     address = coordinator.url().replace(/[?#].*/, '');
   }

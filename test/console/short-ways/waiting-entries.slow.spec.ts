@@ -21,8 +21,22 @@ test('Entries that wait for approval, with two officers who are members', async 
   await fillInSugar(coordinator);
   await send(coordinator, 'Send for approval');
   const [address, purchaseId] = /.*(purchase_\w+)/.exec(coordinator.url())!;
-  await read(treasurer, address);
-  await send(treasurer, 'Approve');
+
+  await step('a purchase reads as waiting until it is approved', async () => {
+    expect(await read(coordinator, address)).toMatch(
+      /Purchase at a known price[^]*Sugar from .* at 8\.00\sETB per unit/,
+    );
+    expect(await read(coordinator, `${home}/actions`)).toMatch(/Sugar[^]*Waiting for approval/);
+    expect(await read(treasurer, address)).toMatch(/Shop price, per unit\s*10\.00/);
+    await send(treasurer, 'Approve');
+    expect(await read(coordinator, `${home}/actions`)).toMatch(/Sugar[^]*Open/);
+  });
+
+  await step('a quantity without a price is refused in the page’s words', async () => {
+    expect(await read(delegate, `${address}?quantity=0.0001`)).toContain('Enter a whole number');
+    expect(await read(delegate, `${address}?quantity=9000`)).toMatch(/At most \d+ kg can be bought/);
+  });
+
   const order = { purchaseId, termsVersion: 1, quantity: kg(250), maximumLandedUnitPrice: birr('8.80') };
   for (const { enterpriseId, by: member } of members.slice(1, 3))
     await member.does('makeCommitment', { ...order, enterpriseId });

@@ -103,7 +103,7 @@ test('Home shows the deal, passes the quantity on, and then shows the order', as
   await submit(treasurer, 'Approve');
   expect(await read(member, home)).toMatch(/Sugar from \w[^]*Shop price\D*10\.00/);
   await member.getByText('What you agree to').click();
-  expect(await member.getByRole('main').innerText()).toContain('if the orders reach 100');
+  expect(await member.getByRole('main').innerText()).toContain('if all members together order at least 100');
   await member.getByRole('link', { name: 'Change the quantity' }).click();
   await submit(member, 'Order 30');
   expect(await read(member, home)).toMatch(/Sugar\s+You ordered 30\skg/);
@@ -191,7 +191,7 @@ test('One tap promises goods at the buyer’s price, and the target reveals no a
   expect(await coordinator.getByLabel('Target').inputValue()).toBe('');
   await fill(coordinator, { Target: '100', 'Buyer pays': '10', 'Traders pay': '8' });
   await fill(coordinator, { 'Last day for promises': '2026-01-10', 'Last day for deliveries': '2026-01-20' });
-  await coordinator.getByLabel('Paper with the buyer’s').setInputFiles(paper);
+  await coordinator.getByLabel('Document with the buyer’s').setInputFiles(paper);
   await submit(coordinator, 'Create sale');
   await read(member, home);
   await member.getByRole('link', { name: 'change the figure' }).click();

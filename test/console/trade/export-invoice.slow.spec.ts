@@ -45,7 +45,7 @@ test('The pages ask for the reason and both addresses of an export at 0 %, and i
       .getByLabel(new RegExp(`^${label}`))
       .first()
       .fill(value);
-  await coordinator.getByLabel('Paper with the buyer’s').setInputFiles(fileOf('offer'));
+  await coordinator.getByLabel('Document with the buyer’s').setInputFiles(fileOf('offer'));
   await coordinator.getByRole('button', { name: 'Create sale' }).click();
   expect(await read(coordinator)).toContain('This sale adds no tax.');
   await coordinator.getByLabel('Reason for no tax').fill('Reverse charge');

@@ -67,7 +67,7 @@ describeInBrowser('A group that is registered for 10 % tax', () => {
     await open(coordinator, 'sales/new');
     await fill(coordinator, { Product: 'Cocoa', Target: '200', Unit: 'kg', 'Buyer pays': '6', 'Traders pay': '5' });
     await fill(coordinator, { 'Last day for promises': '2026-01-10', 'Last day for deliveries': '2026-01-20' });
-    await coordinator.getByLabel('Paper with the buyer’s').setInputFiles(fileOf('offer'));
+    await coordinator.getByLabel('Document with the buyer’s').setInputFiles(fileOf('offer'));
     await submit(coordinator, 'Create sale');
     const saleId = /sale_\w+/.exec(coordinator.url())?.[0];
     const promised = [{ grade: 'Standard', quantity: kg(100) }];

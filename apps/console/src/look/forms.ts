@@ -37,6 +37,7 @@ textarea { inline-size: 100%; padding-block: .5rem }
 .inline { display: flex; flex-wrap: wrap; align-items: flex-end; gap: .5rem }
 .inline .field { flex: 1 1 10rem; max-inline-size: 22rem }
 .inline .field > :is(input, select) { inline-size: 100% }
+.inline.upload .field { flex-basis: 18rem }
 .mapping { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(15rem, 100%), 1fr)); gap: 1rem 1.25rem; align-items: flex-start }
 /* The sample cells stand below the chosen column, so that the lists of one row are level. */
 .mapping .field > div { order: 1; word-break: break-word }

@@ -182,6 +182,7 @@ export const parts = `
   .tabs { gap: 0 1.5rem }
   .strip .figure { font-size: 1.5rem }
   .approval > .body { grid-template-columns: minmax(0, 1fr) fit-content(17rem) }
+  .cols .approval > .body { grid-template-columns: minmax(0, 1fr) }
   .approval > footer > small { text-align: end }
   .change { column-gap: 1.25rem }
   .change > div:first-child { min-inline-size: 7rem }

@@ -32,8 +32,8 @@ thead .num { white-space: normal }
 .pinned > p > :first-child { font-weight: 600 }
 .bulk.pinned > button { min-inline-size: 12rem; padding-inline: .75rem }
 .list-preview td .notice + .notice { margin-block-start: .375rem }
-.otherwise { display: flex; gap: .375rem }
-.otherwise > * { flex: 1 1 0; inline-size: 8rem }
+.otherwise { display: flex; flex-wrap: wrap; gap: .375rem }
+.otherwise > * { flex: 1 1 100%; inline-size: 8rem }
 /* An imported file. It scrolls sideways, while the row numbers and what each row becomes stay in view. */
 .file-grid { position: relative; overflow-x: auto; border: 1px solid var(--rim); border-radius: .5rem }
 .file-grid :is(th, td) { padding: .25rem .5rem 0; border: 0; white-space: nowrap }
@@ -137,6 +137,7 @@ thead .num { white-space: normal }
   .table .date { inline-size: 1px; color: var(--soft); white-space: nowrap }
   .table .num :is(button, .btn) { min-block-size: 2rem; font-size: .8125rem; white-space: nowrap }
   [dir=rtl] .table .num { text-align: start }
+  .otherwise { flex-wrap: nowrap }
   .otherwise > input { min-inline-size: 10.25rem }
   .otherwise > select { min-inline-size: 14.25rem }
   label.search { flex: 0 1 17rem }

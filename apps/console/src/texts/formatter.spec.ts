@@ -30,7 +30,7 @@ describe('The formatter', () => {
     expect([english, french].map((writer) => writer.read('1,250', kg))).toEqual(['1250', '1.25']);
     expect(french.read('1.250', kg)).toMatchObject({
       code: 'FIGURE_IN_TWO_WAYS',
-      message: '“1.250” can mean 1\u202f250 or 1,25. Write it as one of the two.',
+      message: '“1.250” can mean 1\u202f250 or 1,25. Type the number again in one of these ways, or correct it.',
     });
     expect(english.read('12.5', { isWhole: true })).toMatchObject({ code: 'FIGURE_TOO_FINE' });
     expect(english.read('-1', kg)).toMatchObject({ code: 'FIGURE_BELOW_ZERO' });

@@ -4,7 +4,7 @@ import { graphql } from '../../api/graphql';
 import { Badge, EmptyState, Menu, Task, TaskCard } from '../../components';
 import { mayStartIn, starts } from '../../parts/joint-actions/books';
 import { folders } from '../../parts/joint-actions/folders';
-import { findShownStage, stageFields } from '../../parts/joint-actions/shown-stage';
+import { findStageOfBadge, stageFields } from '../../parts/joint-actions/shown-stage';
 import type { MemberVisit } from '../../visit';
 
 /** The page shows 50 joint actions. The query asks for 51, because the consortium itself is listed in its book too. */
@@ -36,7 +36,7 @@ export async function loadBusinessSection(visit: MemberVisit, consortiumId: stri
   const { t, linkTo, linkAs } = visit;
   const { consortium, jointActions } = await visit.query(document, { id: consortiumId });
   const ownActions = jointActions?.nodes.filter(({ id }) => id !== consortiumId) ?? [];
-  const actions = ownActions.map((action) => ({ ...action, stage: findShownStage(action, action.stage) }));
+  const actions = ownActions.map((action) => ({ ...action, stage: findStageOfBadge(action) }));
   // The first argument of `linkAs` is the enterprise to act for. Officers start a joint action for none.
   const noFirm = undefined;
   const startMenu = consortium && mayStartIn(consortium) && (

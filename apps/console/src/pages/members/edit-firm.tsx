@@ -43,6 +43,9 @@ export function EditFirm({ enterprise, officers, clusters }: FirmProps) {
       <MenuForm
         title={t('people.members.addDelegate')}
         button={membership === 'MEMBER' && delegates.length === 0 ? 'primary' : undefined}
+        note={t.rich('people.members.orByLink', {
+          a: (text) => <a href={visit.linkTo('members', 'invite')}>{text}</a>,
+        })}
         mutation="registerEnterprises"
         values={{ 'members.0.id': id, 'members.0.name': name ?? undefined }}
         submit={t('common.save')}

@@ -1,6 +1,6 @@
 import { Badge, Card, Checks, Row, Task, TaskCard } from '../../components';
 import { folders } from '../../parts/joint-actions/folders';
-import { findShownStage } from '../../parts/joint-actions/shown-stage';
+import { findStageOfBadge } from '../../parts/joint-actions/shown-stage';
 import { writeActionDay } from '../../parts/programme/action-day';
 import { ActivityBadge, ActivityForms } from './activity-status';
 import type { Action, Activity, Cluster, Plan } from './query';
@@ -36,7 +36,7 @@ export function Activities({ cluster, isPlanner, plan, actions }: ActivitiesProp
         {t(
           action.__typename === 'RecordedAction'
             ? 'recorded.badge'
-            : `programme.actionStages.${findShownStage(action, action.stage)}`,
+            : `programme.actionStages.${findStageOfBadge(action)}`,
         )}
       </Badge>
     </Task>

@@ -65,7 +65,7 @@ describe('The results page', () => {
   it.each([
     [{ saved: -12, softSaved: 562 }, /Estimated saving 562.00 ETB .* bore costs of 12.00 ETB. They are not deducted/],
     [{ saved: -12, membersSaved: -12 }, /together -12.00 ETB .* cost more than it saved/],
-    [{ softSaved: -12 }, /Estimated saving -12.00 ETB .* prices alone were better/],
+    [{ softSaved: -12 }, /Estimated saving -12.00 ETB .* comparison prices were better/],
   ])('explains the loss in %j', async (amounts, explanation) => {
     const answer = { results: { ...results, total: resultRow('', '', amounts) }, association };
     expect(await textOf(visitBy(['TREASURER'], () => answer))).toMatch(explanation);

@@ -101,6 +101,11 @@ function describeEffect({ t }: Visit, proposal: Proposal, changes: readonly Chan
   return t.optional(`approval.effect.${question}`) ?? t.optional(`approval.effect.${command}`);
 }
 
+function namePriceDocument({ t }: Visit, { sale, purchase }: Proposal): string {
+  if (sale) return t('sale.open.gatePaper');
+  return purchase ? t('recorded.form.comparisonEvidence', { kind: 'PURCHASE' }) : t('recorded.page.pricePaper');
+}
+
 interface CardProps {
   readonly proposal: Proposal;
   /** Its joint action, if the proposal's usual fields don't name it. */
@@ -143,11 +148,7 @@ export function ApprovalCard({ proposal, action, aside, doubt, ...shown }: CardP
       {...shown}
       aside={
         <>
-          {pricePaper && (
-            <PaperLink href={pricePaper}>
-              {t(proposal.sale ? 'sale.open.gatePaper' : 'recorded.page.pricePaper')}
-            </PaperLink>
-          )}
+          {pricePaper && <PaperLink href={pricePaper}>{namePriceDocument(visit, proposal)}</PaperLink>}
           {proposal.costEvidence?.map(
             ({ path }, index) =>
               path && <PaperLink href={path}>{t('approval.invoicePaper', { number: index + 1 })}</PaperLink>,

@@ -174,14 +174,28 @@ function withEntryName({ t }: Visit, changes: readonly Change[]): readonly Chang
   return [entryChange, ...otherChanges];
 }
 
+function renameField(change: Change, field: string): Change {
+  const rename = (value: Value): Value => ({ ...value, field });
+  return { ...change, field, before: change.before.map(rename), after: change.after.map(rename) };
+}
+
+/** Only a purchase at a known price has `isSavingProven`. Its form calls the comparison price the shop price. */
+function withShopPrice(changes: readonly Change[]): readonly Change[] {
+  if (!changes.some(({ field }) => field === 'isSavingProven')) return changes;
+  const newNames: Partial<Record<string, string>> = { unitPriceAlone: 'shopPrice', comparedAt: 'shopPriceDate' };
+  return changes.map((change) => {
+    const newName = newNames[change.field];
+    return newName ? renameField(change, newName) : change;
+  });
+}
+
 /** Moves the end of a period directly behind its start, so that the reader sees "From" and then "Until". */
 function withTimeInOrder(changes: readonly Change[]): readonly Change[] {
   const start = changes.find(({ field }) => field === 'start' || field === 'startsAt');
   const end = changes.find(({ field }) => field === 'end' || field === 'endsAt');
   if (!start || !end) return changes;
   // The start is renamed to the field `start`, so that it gets that field's label.
-  const asStart = (value: Value): Value => ({ ...value, field: 'start' });
-  const renamedStart = { ...start, field: 'start', before: start.before.map(asStart), after: start.after.map(asStart) };
+  const renamedStart = renameField(start, 'start');
   const changesWithoutEnd = changes.filter((change) => change !== end);
   return changesWithoutEnd.flatMap((change) => (change === start ? [renamedStart, end] : change));
 }
@@ -202,7 +216,7 @@ const isPartOfPaper = ({ field }: Change): boolean => /\b(evidence|comparisonEvi
 /** Combines values that people read as one: the name of an entry, and an article with its code and unit. */
 export function combineChanges(visit: Visit, changes: readonly Change[]): Change[] {
   const readableChanges = withTimeInOrder(withCallOffNamed(visit, changes).filter((change) => !isPartOfPaper(change)));
-  return withEntryName(visit, readableChanges).map((change) => ({
+  return withEntryName(visit, withShopPrice(readableChanges)).map((change) => ({
     ...change,
     before: withArticle(visit, change.before),
     after: withArticle(visit, change.after),

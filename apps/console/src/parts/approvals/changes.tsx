@@ -149,13 +149,17 @@ function listWarnings({ t }: Visit, { field, after }: Change) {
 const hasOnlyWarnings = (visit: Visit, change: Change): boolean =>
   change.after.length > 0 && listWarnings(visit, change).length === change.after.length;
 
+/** Says what it means that a value is removed. A role without clusters, for example, holds in all of them. */
+const nameEmptyValue = ({ t }: Visit, { field }: Sides): string =>
+  t.optional(`change.empty.${field}`) ?? t('change.none');
+
 /** Shows the new value, followed by the old value if that differs. Returns undefined if both are empty. */
 function showOldAndNew(visit: Visit, change: Sides, oldLabel: OldLabel) {
   const after = inWords(visit, change);
   if (!isReplaced(visit, change)) return after || undefined;
   return (
     <>
-      <b>{after || visit.t('change.none')}</b> {visit.t(oldLabel, { before: inWords(visit, change, 'before') })}
+      <b>{after || nameEmptyValue(visit, change)}</b> {visit.t(oldLabel, { before: inWords(visit, change, 'before') })}
     </>
   );
 }
@@ -163,7 +167,7 @@ function showOldAndNew(visit: Visit, change: Sides, oldLabel: OldLabel) {
 const describeSides = (visit: Visit, change: Change) =>
   ({
     before: [getLabel(visit, change), inWords(visit, change, 'before')],
-    after: [visit.t('change.proposed'), inWords(visit, change) || visit.t('change.none')],
+    after: [visit.t('change.proposed'), inWords(visit, change) || nameEmptyValue(visit, change)],
   }) as const;
 
 /**

@@ -226,6 +226,13 @@ it('The summary of an invoice that awaits approval shows the agreed price of eac
   expect(reason).toBe('The invoice is above the agreed prices.');
 });
 
+it('A role that loses its limit to one cluster is shown as holding in all clusters', () => {
+  const changes = [change('clusterIds', [], [value('REFERENCE', { text: 'Pressers' })])];
+  const children = h(ChangesInBrief, { of: { changes } as never });
+  const html = renderToString(h(VisitContext.Provider, { value: visitBy([]), children }));
+  expect(textOf(html)).toMatch(/All clusters.*before: Pressers/);
+});
+
 it.each(['taxRate', 'terms.deliveryTolerance', 'rules.associationFee'])('The number in %s is a percentage', (field) => {
   expect(valueInWords(visitBy([]), value('NUMBER', { text: '0.15' }, field) as never)).toMatch(/^15\s?%$/);
 });

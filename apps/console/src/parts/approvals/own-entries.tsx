@@ -2,13 +2,14 @@
 import type { ComponentChildren } from 'preact';
 import { MenuForm, Table } from '../../components';
 import { joinWithCommas } from '../../texts/join';
-import { isClosed, useMemberVisit } from '../../visit';
+import { isClosed, useMemberVisit, type Visit } from '../../visit';
 import { nameSome } from '../tasks/approvers';
 import { getDecisionPath, titleAbout } from '../tasks/proposal-place';
+import { valuesInWords } from './change-words';
 import { ChangesInBrief, nameCommand } from './changes';
 import { linkToForm } from './form-place';
 import { entriesPerPage, ownEntriesHere, type OwnEntry } from './own-entries.query';
-import { getQuestion } from './proposal';
+import { getNewValue, getQuestion } from './proposal';
 
 /**
  * The menu of an entry. "Correct" withdraws the entry too, and then opens its form with the entered values.
@@ -79,7 +80,7 @@ export function OwnEntries({ entries, namesActions = false, older, isFolded }: O
       columns={{
         entry: {
           label: t('tasks.request'),
-          value: (entry) => nameChange(entry) ?? t(`approval.entry.${getQuestion(entry)}`),
+          value: (entry) => nameChange(entry) ?? nameKind(visit, entry),
           href: (entry) => namesActions && linkToAction(entry),
           note: (entry) =>
             joinWithCommas(namesActions && titleAbout(entry), format.shortDay(entry.proposedAt), describeWait(entry)),
@@ -98,13 +99,39 @@ export function OwnEntries({ entries, namesActions = false, older, isFolded }: O
 /** The summary shows at most this many changes. A run of dues, for example, has a change for each member. */
 const mostChanges = 8;
 
-function Summary({ entry: { changes }, stated = [] }: { readonly entry: OwnEntry; readonly stated?: string[] }) {
+/** The author did not enter these. Jointly adds them for the approver. */
+const fieldsForApprover = new Set(['approvalsNeeded', 'isHard', 'isSavingProven', 'defaultMaximum', 'largestValue']);
+
+function Summary({ entry, stated = [] }: { readonly entry: OwnEntry; readonly stated?: string[] }) {
+  const sentence = describeKnownPrice(useMemberVisit(), entry);
+  if (sentence) return <div>{sentence}</div>;
+  const changes = entry.changes?.filter(({ field }) => !fieldsForApprover.has(field));
   return (
     <div>
       <ChangesInBrief of={{ changes: changes?.slice(0, mostChanges) ?? null }} stated={stated} />
       {changes && changes.length > mostChanges && '…'}
     </div>
   );
+}
+
+const isKnownPrice = ({ mutation }: OwnEntry): boolean => mutation === 'buyAtKnownPrice';
+
+const nameKind = ({ t }: Visit, entry: OwnEntry): string =>
+  t(isKnownPrice(entry) ? 'ownEntries.knownPrice' : `approval.entry.${getQuestion(entry)}`);
+
+/** Sums up a new purchase with one price. Returns undefined for any other entry, such as a correction. */
+function describeKnownPrice(visit: Visit, entry: OwnEntry): string | undefined {
+  const changes = entry.changes ?? [];
+  if (!isKnownPrice(entry) || changes.some(({ before }) => before.length > 0)) return undefined;
+  const write = (field: string) => valuesInWords(visit, field, getNewValue(changes, field));
+  const values = {
+    product: write('item.name'),
+    supplier: write('supplierId'),
+    price: write('unitPrice'),
+    most: write('maximumQuantity'),
+    day: write('commitmentsCloseAt'),
+  };
+  return Object.values(values).every(Boolean) ? visit.t('ownEntries.knownPriceInBrief', values) : undefined;
 }
 
 /** With more entries than this, the list is folded. A long list would push the rest of the page out of sight. */

@@ -4,7 +4,7 @@ import { Badge, EmptyState, Task, TaskCard } from '../../components';
 import { joinWithDots } from '../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import { folders } from './folders';
-import { findShownStage, stageFields } from './shown-stage';
+import { findStageOfBadge, stageFields } from './shown-stage';
 
 const document = graphql(
   `
@@ -29,7 +29,7 @@ const document = graphql(
 function Entry({ of: action }: { readonly of: ResultRow<typeof document, 'jointActions'> }) {
   const { t, format, linkTo } = useMemberVisit();
   const { __typename: kind, id, title, dueAt } = action;
-  const stage = findShownStage(action, action.stage);
+  const stage = findStageOfBadge(action);
   const page = folders[kind];
   const deadline = dueAt && dueAt > format.now && t('home.until', { day: format.lastDay(dueAt) });
   return (

@@ -10,6 +10,9 @@ interface Props {
   readonly then: string | undefined;
 }
 
+/** This many fit on a line of the field at 360 px. A browser also breaks the line after the "?". */
+const charactersPerLine = 26;
+
 /** The link with which one of the first two officers signs in, and the buttons that send it. */
 export function FirstLink({ association, officer, code, then }: Props) {
   const { t, address } = useVisit();
@@ -19,7 +22,7 @@ export function FirstLink({ association, officer, code, then }: Props) {
     <>
       <label class="field">
         {t('setup.done.link', { name })}
-        <textarea readonly rows={2}>
+        <textarea readonly rows={Math.ceil(link.length / charactersPerLine) + (then ? 1 : 0)}>
           {link}
         </textarea>
       </label>

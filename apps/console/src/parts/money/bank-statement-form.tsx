@@ -5,7 +5,7 @@ import { useVisit } from '../../visit';
 export function BankStatementForm({ action }: { readonly action: string }) {
   const { t } = useVisit();
   return (
-    <form method="post" action={action} encType="multipart/form-data" class="inline">
+    <form method="post" action={action} encType="multipart/form-data" class="inline upload">
       <Field type="file" name="file" label={t('money.bank.file')} required />
       <button>{t('common.preview')}</button>
     </form>

@@ -16,6 +16,7 @@ import { Bill, Prepayment, listPrepaymentTerms, loadCredit } from './payment';
 import { Pool } from './pool';
 import { Price } from './price';
 import { Quantity, readQuantity, Wishes } from './quantity';
+import { describeRefusedQuantity } from './refused-quantity';
 import { membersCanAnswer, PurchaseStages, ExpectedDelivery } from '../stage';
 import { withHeader } from '../../../parts/page-content';
 import { beforeTax } from '../../../parts/money/registered';
@@ -137,7 +138,8 @@ async function queryWithPrice(
   } catch (error) {
     const isQuantityRefused = error instanceof QueryFailed && Boolean(typedQuantity);
     if (!isQuantityRefused) throw error;
-    return { data: await query(null), problem: orThrow(error.errors[0], 'the error of the refused quantity').message };
+    const data = await query(null);
+    return { data, problem: describeRefusedQuantity(visit, error, data.bulkPurchase) };
   }
 }
 
