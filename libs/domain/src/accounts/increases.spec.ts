@@ -105,16 +105,40 @@ describe('A write-off of a raised bill', () => {
     }
   });
 
-  it('stays when a later increase, which other credit has paid, goes away and comes back', () => {
-    const debt = new RaisedBill(2, [800]);
-    debt.story.confirm(debt.enterWriteOff(first));
-    debt.billAgain(900);
-    const proceeds = { itemId: 'proceeds', action: { kind: 'campaign', id: 'campaign_1' } as const, amount: etb(-500) };
-    debt.story.world.ask(PostObligation, { party: memberParty(member), ...proceeds }, systemActor);
-    expect(debt.story.owes(member)).toBe(-400_00);
-    for (const birr of [800, 900]) debt.billAgain(birr);
-    expect(debt.story.owes(member)).toBe(-400_00);
-  });
+  it.each([
+    [[800], [900], [800]],
+    [[100, 900], [1100], [900]],
+    [[100, 150, 900], [1100], [900]],
+    [[800, 850, 900], [1100], [1000, 900]],
+    [[50, 900], [1000, 1100], [900]],
+    [
+      [50, 900],
+      [1000, 1100],
+      [1000, 900],
+    ],
+    [
+      [50, 900],
+      [950, 1000, 1100],
+      [1000, 900],
+    ],
+  ])(
+    'of %j stays when increases to %j, which other credit has paid, fall to %j and come back',
+    (bills, raised, lowered) => {
+      const debt = new RaisedBill(2, bills);
+      debt.story.confirm(debt.enterWriteOff(first));
+      for (const birr of raised) debt.billAgain(birr);
+      const proceeds = {
+        itemId: 'proceeds',
+        action: { kind: 'campaign', id: 'campaign_1' } as const,
+        amount: etb(-500),
+      };
+      debt.story.world.ask(PostObligation, { party: memberParty(member), ...proceeds }, systemActor);
+      const owed = (raised.at(-1)! - bills.at(-1)! - 500) * 100;
+      expect(debt.story.owes(member)).toBe(owed);
+      for (const birr of [...lowered, raised.at(-1)!]) debt.billAgain(birr);
+      expect(debt.story.owes(member)).toBe(owed);
+    },
+  );
 });
 
 describe('A write-off of an increase in a record', () => {

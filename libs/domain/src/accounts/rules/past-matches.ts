@@ -9,6 +9,7 @@
 import { uniq } from 'es-toolkit';
 import { sumMinor } from '@jointly/kernel';
 import type { Item, Match } from '../state/account';
+import { toObligationId } from '../state/item-ids';
 import type { Draft } from './draft';
 
 /** The items that are or once were matched with any of these. */
@@ -42,19 +43,23 @@ export function sumRecovered(draft: Draft, { itemId }: Item, bills: readonly Ite
 const isUnusedWriteOff = ({ kind, open }: Item): boolean => kind === 'WRITE_OFF' && open > 0;
 
 /**
- * Frees up to `limit` of a credit that a correction had put in the place of a write-off. If the credit took that place
- * on several bills, only the first of them gives it back.
+ * Frees up to `limit` of a credit that a correction had put in the place of a write-off, on one or several bills.
  *
  * Example: a bill of 800 is written off and then raised by 100, which the member's credit settles. A correction takes
  * the increase back, so the freed 100 go to the first bill, and the loss falls to 700. When the increase is billed
  * again, this frees the 100 for it, and the write-off can cover all 800 again.
  */
 export function undoRecovery(draft: Draft, creditId: string, correction: Item, limit: number): void {
-  const recoveredBillIds = correction.changed
-    .filter(({ credit, minor }) => minor < 0 && isUnusedWriteOff(draft.item(credit)))
-    .map(({ debit }) => debit);
-  const replacedWriteOff = ({ debit, credit, by }: Match) =>
-    credit === creditId && by === correction.itemId && recoveredBillIds.includes(debit);
-  const match = draft.getMatches(creditId).find(replacedWriteOff);
-  if (match) draft.reduce(match, limit);
+  const replacedWriteOff = ({ debit, credit, by }: Match) => {
+    // A correction of several increases has one posting for each. Only the last of them matches the freed credit.
+    const isByCorrection = toObligationId(by) === toObligationId(correction.itemId);
+    const loweredWriteOff = (change: Match) =>
+      lowersMatchOf(debit, change) && isUnusedWriteOff(draft.item(change.credit));
+    return credit === creditId && isByCorrection && draft.item(by).changed.some(loweredWriteOff);
+  };
+  let amountToFree = limit;
+  for (const match of draft.getMatches(creditId).filter(replacedWriteOff)) {
+    draft.reduce(match, amountToFree);
+    amountToFree -= Math.min(amountToFree, match.minor);
+  }
 }
