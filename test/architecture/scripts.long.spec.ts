@@ -52,11 +52,11 @@ test('The simulation plays a seed that is named', async () => {
 });
 
 test('A release is recorded only from a commit, only once, and so that the tests of releases pass', async () => {
-  await expect(run('npm run record-release')).rejects.toThrow('a release is recorded only once');
   await run('npm pkg set version=99.0.0 && git init --quiet');
   await expect(run('npm run record-release')).rejects.toThrow('these files are not committed');
   await run('git add --all && git -c user.name=Test -c user.email=test@example.org commit --quiet --message Release');
   expect(await run('npm run record-release')).toContain('is recorded in test/released/99.0.0');
+  await expect(run('npm run record-release')).rejects.toThrow('a release is recorded only once');
   const tested = await run('npx jest --runInBand test/released/later-releases --testNamePattern 99.0.0 2>&1');
   expect(tested).toMatch(/^Tests: .* [1-9]\d* passed/m);
 });
