@@ -3,7 +3,8 @@
 // asks for it, and keeps the server's copy of the subscription up to date.
 //
 // The card has `data-key` with the server's public key if the server sends notifications, and `data-subscribed` if it
-// has a subscription for this session.
+// has a subscription for this session. The card on Home has `data-optional`, and is hidden if it has nothing to offer
+// or was dismissed.
 {
   const association = location.pathname.split('/')[1];
 
@@ -106,10 +107,12 @@
   const renew = async (): Promise<void> => {
     const shownCard = location.pathname === devicesPath ? document.getElementById('notifications') : null;
     if (shownCard && 'subscribed' in shownCard.dataset) remember('wanted', 'yes');
+    // Other pages than that of the devices check once a day. They fetch that page, whose card has the server's state.
     const isUpToDate = !shownCard && isOn() && recall('checked') === new Date().toDateString();
     if (!recall('wanted') || isUpToDate) return;
     const loadPage = async () => new DOMParser().parseFromString(await (await fetch(devicesPath)).text(), 'text/html');
     const card = shownCard ?? (await loadPage()).getElementById('notifications');
+    // Without a key, the server sends no notifications. Otherwise it gets the subscription, or is told of the block.
     if (card && !card.dataset['key']) remember('checked', new Date().toDateString());
     else if (card) await (isOn() ? tellServer(card, 'follow') : tellOfBlock(card));
   };

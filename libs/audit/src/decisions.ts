@@ -1,5 +1,11 @@
 // Finds who proposed, approved or rejected what an event is about. A decision that needs several people has steps: one
 // event OPENS it with a proposal, and later events approve, check, reject or end it. `as` is an event's role in it.
+//
+// A "change" is a command that waits for a second person. Its approval records `ChangeApproved`, followed by the events
+// that carry the command out.
+//
+// Callers load the steps of the subjects that `listOwnSteps` names, and narrow them with `selectDecisionSteps`. They do
+// the same for the event that `findApprovedChange` finds. `listShownSteps` joins both, and `describeStep` formats each.
 import { sortBy } from 'es-toolkit';
 import { listDecisionSteps, allProposals, lookUp } from '@jointly/domain';
 import { indexBy, systemActor, type RecordedEvent } from '@jointly/kernel';
@@ -120,6 +126,7 @@ const stepNames = {
   APPROVES: 'APPROVED',
   CHECKS: 'CHECKED',
   REJECTS: 'REJECTED',
+  // ENDS steps are never shown. This entry only makes the table complete for the type of `as`.
   ENDS: 'REJECTED',
 } as const;
 

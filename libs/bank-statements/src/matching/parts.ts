@@ -34,7 +34,9 @@ const isOfPartyOf: Fit = (row, entry) => isSameParty(row, entry) || namesSamePar
 function measureCloseness(row: Described, entry: Described): number {
   if (hasWordsOfRow(row, entry)) return 2;
   const distance = Math.abs(row.dayNumber - entry.dayNumber);
-  // An imported entry has the bank's own day.
+  // The entry lacks the row's day or words. That rules out an `isExact` entry, which needs both because it is booked in
+  // another money account, such as cash. An entry that was imported from a statement (`isFromList`) has the bank's own
+  // day, so it can't belong to a row of another day.
   if (entry.isExact || (entry.isFromList && distance > 0)) return 0;
   // The row that returns a split transfer names only its payer, or nobody.
   if (!isOfPartyOf(row, entry)) return entry.isReturn && distance === 0 ? 1 / daysApart : 0;
@@ -55,7 +57,14 @@ const isSmaller = (entry: Movement, row: Movement): boolean =>
   entry.minor / row.minor > 0 && entry.minor / row.minor < 1;
 const isStanding = ({ isTakenBack }: Movement): boolean => !isTakenBack;
 
-/** Whether an entry is a part of the row even if no others complete it. One party may simply have paid twice. */
+/**
+ * Whether an entry is a part of the row even if no other entries make up the row's amount. Having the same party is not
+ * enough, because that party may simply have paid twice. One of these must hold:
+ * - The row names several parties, and the entry is of one of them, or has the row's day and words.
+ * - The row and the entry have the same transaction number.
+ * - The entry has the row's day and words, and was imported from a row that this statement must contain too. Then
+ *   `mayBeUnlisted` is false. It is true if this statement may lack that row, and undefined for a typed entry.
+ */
 const isPartByItself: Fit = (row, entry) =>
   (row.partyIds.length > 1 && (hasWordsOfRow(row, entry) || isOfPartyOf(row, entry))) ||
   sharesNumber(row, entry) ||

@@ -1,6 +1,10 @@
 // Works out which bills a member's payment in a bank statement settles, and what else it does to the member's account.
 // The statement can be weeks old, so each row is compared with the bills that were open on the row's own day. For
-// example, a payment of 3 March is not taken to be meant for a bill of 20 March just because their amounts are equal.
+// example, a payment of 3 March with the member's reference is not taken to be meant for a bill of 20 March just
+// because their amounts are equal. `chooseBills` has an exception for rows without any reference.
+//
+// There are two kinds of payment reference. A bill's reference names one bill. A member's reference is the same for
+// all payments of that member, and says only who paid.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { difference, sortBy, xor } from 'es-toolkit';
 import { findFittingBills, referencesIn, type BankRow, type Known, type Match } from '@jointly/bank-statements';
@@ -39,6 +43,7 @@ export async function matchOnOwnDays(rows: readonly MatchedRow[], book: Book): P
   const matches = rows.map(({ match }) => match);
   for (const [index, matched] of sortBy([...rows.entries()], [([, { row }]) => row.day])) {
     const trial = book.trials.get(findSurePayer(matched) ?? '');
+    // Only a limited number of payments is tried on one account. Further rows keep their match, and get no effect.
     if (!trial || trial.isFull) continue;
     await nextTurn();
     const { day, amount, reference } = matched.row;
@@ -77,6 +82,8 @@ const listAskedFor = (trial: PaymentTrial, paidAt: Instant, { bookId, currency }
 function chooseBills({ row, match }: MatchedRow, bills: ReturnType<typeof listAskedFor>, book: Book) {
   const references = referencesIn(row);
   const referredIds = idsOf(book.bills.filter(({ paymentReference }) => references.includes(paymentReference)));
+  // `isByMemberReference` means that only the member's reference made the match certain. If such a row also names a
+  // bill, that bill did not fit today, and is checked again below. Without the flag, the named bill is matched already.
   if (referredIds.length > 0 && !match.isByMemberReference) return match.itemIds;
   const fittingIds = idsOf(findFittingBills(row, bills) ?? []);
   const namedIds = idsOf(bills).filter((id) => referredIds.includes(id));
@@ -84,6 +91,7 @@ function chooseBills({ row, match }: MatchedRow, bills: ReturnType<typeof listAs
   if (fittingIds.length > 0) return fittingIds;
   // `match` has the bills that fit the amount today. If the row has only the member's own reference, nothing but the
   // amount speaks for them. They are then chosen only if they were open on the row's day too.
+  // A row without any reference was matched by name and amount. It keeps today's bills, even those of a later day.
   const wereOpen = difference(match.itemIds, idsOf(bills)).length === 0;
   return wereOpen || !match.isByMemberReference ? match.itemIds : [];
 }

@@ -77,7 +77,7 @@ export class JoinRequests {
     );
   }
 
-  /** Removes a request, unless a coordinator has begun to pass it on. */
+  /** Removes a request, unless a coordinator has begun to pass it on for approval, which sets its `enterpriseId`. */
   async withdraw(association: AssociationId, id: string): Promise<void> {
     await this.write(association, (requests) =>
       requests.filter((request) => request.id !== id || request.enterpriseId),
@@ -112,7 +112,10 @@ export class JoinRequests {
 const hasNoRoom = (requests: readonly StoredRequest[]): boolean =>
   requests.filter(({ details }) => details).length >= mostOpenRequests;
 
-/** Draws four digits that no open request has. So one person's number never lets another person in. */
+/**
+ * Draws the four digits that only the sender is shown, and that an officer must type to approve the request. No other
+ * open request has them, so one person's number never lets another person in.
+ */
 function drawNumber(requests: readonly StoredRequest[]): string {
   const number = String(randomInt(1_000, 10_000));
   return requests.some((request) => request.details && request.number === number) ? drawNumber(requests) : number;

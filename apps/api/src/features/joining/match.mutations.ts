@@ -111,8 +111,8 @@ async function findPerson(match: Match, request: OpenRequest, { register, getsSe
     if (!offeredIds.includes(match.personId)) throw unknownId('person', 'personId');
     return match.personId;
   }
-  // If the request was passed on before, a new person may have been entered then. The file notes their id in advance,
-  // so only a mandate with that id proves that they exist.
+  // `enteredId` is the person who was entered when this request was passed on before, so that nobody is entered twice.
+  // `newPersonId` is saved before the person is entered, so only a mandate with that id proves that the person exists.
   const enteredId = request.mandate?.personId === request.newPersonId ? request.newPersonId : undefined;
   if (match.isNewPerson) return enteredId;
   if (listSimilarOfficers(request, register).length > 0)
@@ -181,6 +181,8 @@ export const matchJoinRequests = defineMutation(
       const enteredFirms = new Map<string, EnterpriseId>();
       const list = { field: 'matches', items: matches, idempotencyKey, nameOf: ({ requestId }: Match) => requestId };
       const proposalIds: string[] = [];
+      // All matches are in one group, so they run in order, and a later one finds the firm that an earlier one entered.
+      // `within` is the match's path in the input, such as "matches.3", with which the paths of its errors begin.
       const { answer } = await carryOutEach({ ...list, groupOf: () => 'all' }, (match, envelope, within) => {
         const handle: MutationHandler = async (context) => {
           if (!register) throw refuse(refusal('NOT_PERMITTED', { who: 'somebody with the role coordinator' }));
@@ -195,6 +197,7 @@ export const matchJoinRequests = defineMutation(
         };
         return run(envelope, { ...match }, handle, { within });
       });
+      // `decidedOn` lets the answer show the proposals that this mutation made.
       return { ...answer, decidedOn: proposalIds };
     },
   },

@@ -12,7 +12,7 @@ import {
 import type { Amount } from './amount';
 
 export interface Calendar {
-  /** The last moment at which a payment with this due date is on time. */
+  /** The last moment at which a payment with this due date is on time. That is the midnight which ends the due day. */
   readonly lateAfter: (dueAt: Instant) => Instant;
 }
 
@@ -39,7 +39,7 @@ export function withCalendarDays(amount: Amount, calendar: Calendar, until = amo
   const { lateAfter } = amount;
   if (!until || until <= lateAfter) return amount;
   const daysLate = Math.round(millisecondsBetween(lateAfter, findEndOfDay(until, calendar)) / days(1));
-  // Each deadline between these two gives `daysLate`.
+  // Each deadline from `first` to `last` gives `daysLate`. One outside that range is moved to its nearer end.
   const first = daysBefore(until, daysLate);
   const last = later(first, days(1) - 1);
   return { ...amount, lateAfter: earliest(latest(first, lateAfter), last) };

@@ -22,7 +22,11 @@ import { creditForAction } from '../state/balances';
 import { computeAllowance, listUnpaidDebts } from './allowance';
 import { getCounting, type Counting } from './counting';
 
-/** How much of a cost the member need not pay ahead for, with all that an audit needs to compute it again. */
+/**
+ * How much of a cost the member need not pay ahead for, with all that an audit needs to compute it again. The result's
+ * `expected` is the member's reliability, from 0 to 1.
+ * @param counting the rules by which payments are judged as on time or late, in one version of the formula
+ */
 export function computeWaiver(
   { state, revision: accountRevision }: Pick<StreamState<AccountState>, 'state' | 'revision'>,
   { minor: cost, currency }: Money,

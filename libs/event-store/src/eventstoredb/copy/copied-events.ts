@@ -33,6 +33,7 @@ export class CopiedEvents {
 
   /** Counts each association's events after a position. These are the lost events if EventStoreDB's log ends there. */
   eventsAfter(position: Position): LostEvents[] {
+    // `NOT INDEXED` makes SQLite read only the rows after the position, and not walk a whole index by association.
     return this.db
       .prepare<[Position], LostEvents>(
         `SELECT association, min(sequence) AS "from", count(*) AS count FROM events NOT INDEXED
