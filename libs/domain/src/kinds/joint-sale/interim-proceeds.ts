@@ -74,7 +74,9 @@ export function describeInterimProceeds(sale: Sale, isBeingShared: boolean): Sal
   if (!hasInterimProceeds(sale)) return noProceeds;
   const lots = [...sale.lots.values()];
   const shares = listShares(sale);
-  const findProceeds = (share: Share) => (isBeingShared ? share.proceeds.minor : findSharedProceeds(sale, share));
+  // What a sharing holds back (see held-back.ts) is not credited, and so does not count yet.
+  const findNewProceeds = ({ proceeds, due, costs }: Share) => Math.min(proceeds.minor, due.minor + costs.minor);
+  const findProceeds = (share: Share) => (isBeingShared ? findNewProceeds(share) : findSharedProceeds(sale, share));
   return {
     price: sumBy(lots, ({ result }) => result?.amount.minor ?? 0),
     tax: sumBy(lots, (lot) => taxOfLot(lot)),

@@ -15,6 +15,7 @@ import {
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { PriceList, SaleData } from './events';
 import type { PartPayment } from './events/proceeds';
+import { holdBackUncovered } from './held-back';
 import { awaitsCorrectedBill, isComplete, isOpen } from './phase';
 import {
   findBindingPromises,
@@ -205,7 +206,7 @@ function calculateMemberParts(
     const quantity = handedOver.get(id) ?? new Decimal(0);
     memberParts.set(id, { proceeds, costs, quantity, due, alone: amountFor(valueAtGate, id) });
   }
-  return memberParts;
+  return sale.terms.rejectsBorneBy === 'GRADE' && !isFinal ? holdBackUncovered(sale, memberParts) : memberParts;
 }
 
 /** Each member's result by now, or once `partPayments` are shared too. `amount` is what was not credited yet. */
@@ -231,26 +232,11 @@ export const isGainOutdated = (sale: Sale): boolean =>
     return share !== undefined && share.alone.minor !== alone.minor;
   });
 
-/**
- * Whether a sharing would credit more than the buyer has paid, and so has to wait. That can happen if a grade's members
- * share all its lots. Ana was credited the 260 that the buyer paid for her lot. Once Ben's lot of that grade is sent,
- * half of the 260 would be Ben's. But Ana keeps her credit until the final sharing, so nothing is left for Ben yet.
- */
-export function wouldShareTooMuch(sale: Sale, partPayments?: readonly PartPayment[]): boolean {
-  if (sale.terms.rejectsBorneBy !== 'GRADE' || isComplete(sale)) return false;
-  const shares = listShares(sale, partPayments);
-  const correctsEarlierSharing = shares.some(({ amount }) => amount.minor < 0);
-  if (correctsEarlierSharing || shares.every(({ amount }) => amount.minor === 0)) return false;
-  const findCovered = ({ enterpriseId, proceeds }: Share) =>
-    Math.max(proceeds.minor, creditedTo(sale, enterpriseId).advances.minor);
-  return sumBy(shares, ({ due }) => due.minor) > sumBy(shares, findCovered);
-}
-
 /** Whether sharing the proceeds now would credit a member anything, or would give a verifier a new gain to check. */
 export function hasSomethingToShare(sale: Sale): boolean {
   const awaitsFinalSharing = isComplete(sale) && !sale.shared?.isFinal;
   if (awaitsFinalSharing) return true;
   const needsNewGain = isGainOutdated(sale) || sale.shared?.isRejected === true;
   if (needsNewGain) return true;
-  return listShares(sale).some(({ amount }) => amount.minor !== 0) && !wouldShareTooMuch(sale);
+  return listShares(sale).some(({ amount }) => amount.minor !== 0);
 }

@@ -1,4 +1,3 @@
-import { sum } from 'es-toolkit';
 import { etb, exporter, idIn, kg, memberId, paper, SaleStory, supplierId, treasurer } from '../../testing';
 import { CancelJointSale, MoveSalePromise, RecordSaleCost, RecordSaleLotResult, ShareSaleProceeds } from './commands';
 import { KnownBuyerStory } from './known-buyer.fixture';
@@ -84,26 +83,6 @@ it('A further lot of the same grade takes nothing back, although it changes the 
   story.shares();
   expect(listCredits(story)).toEqual([260, 0, 0]);
 });
-
-it.each([0, 10, 50, 100])(
-  'Members are never credited more than has come, if %i kg of a grade’s second lot are accepted',
-  (accepted) => {
-    const story = new SaleStory({ terms: { rejectsBorneBy: 'GRADE' } }).contracts(100, 100, 100);
-    let received = 0;
-    for (const [index, weight] of [100, accepted, 100].entries()) {
-      const lotId = story.sends(story.wait(1).delivers(index + 1, 100));
-      story.shares();
-      expect(sum(listCredits(story))).toBeLessThanOrEqual(received);
-      story.judges(lotId, weight);
-      if (weight > 0) story.buyerPays();
-      received += (weight * 260) / 100;
-      story.shares();
-      expect(sum(listCredits(story))).toBeLessThanOrEqual(received + 0.001);
-    }
-    story.ends().shares();
-    expect(sum(listCredits(story))).toBeCloseTo(received);
-  },
-);
 
 it('A corrected delivery takes nothing from a member that has no goods in its lot', () => {
   const story = new SaleStory().contracts(100, 100, 100);

@@ -30,7 +30,7 @@ import { partPaymentsField, type PartPayment } from '../events/proceeds';
 import { awaitsCorrectedBill, isComplete, salePhase } from '../phase';
 import { refusal } from '../refusals';
 import { isContracted, type SaleRule } from '../rules';
-import { hasSomethingToShare, isGainOutdated, listShares, wouldShareTooMuch, type Share } from '../sharing';
+import { hasSomethingToShare, isGainOutdated, listShares, type Share } from '../sharing';
 import { recordSharing } from '../sharing-events';
 import { creditedTo, type Cost, type Sale } from '../state';
 import { listBuyerAccounts, listUnsettledLots, type BuyerAccounts } from '../unsettled-lots';
@@ -46,8 +46,7 @@ type Sharing = { readonly partPayments?: readonly PartPayment[] };
 
 const somethingIsNew: SaleRule<Sharing> = (sale, { data }) => {
   const changesPart = ({ lotId, amount }: PartPayment) => amount.minor !== (sale.lots.get(lotId)?.sharedPart ?? 0);
-  const isNew = hasSomethingToShare(sale) || data.partPayments?.some(changesPart);
-  return isNew && !wouldShareTooMuch(sale, data.partPayments) ? undefined : refusal('NOTHING_TO_SHARE');
+  return hasSomethingToShare(sale) || data.partPayments?.some(changesPart) ? undefined : refusal('NOTHING_TO_SHARE');
 };
 
 /** No more is shared of a lot than the buyer has paid. This also holds for an earlier part payment that has bounced. */

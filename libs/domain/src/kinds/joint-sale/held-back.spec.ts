@@ -1,0 +1,68 @@
+import { sum } from 'es-toolkit';
+import { etb, exporter, memberId, SaleStory, treasurer } from '../../testing';
+import { ShareSaleProceeds } from './commands';
+
+const listCredits = (story: SaleStory) => [1, 2, 3].map((member) => (0 - story.owes(memberId(member))) / 100);
+
+/** Member 1 was credited the 260 for its lot. Member 2 delivers the same grade, and member 3 another one. */
+function shareFirstLot() {
+  const story = new SaleStory({ terms: { rejectsBorneBy: 'GRADE' } });
+  story.promises(3, 100, { grade: 'fermented' });
+  story.contracts(100, 100);
+  story.judges(story.sends(story.delivers(1, 100)), 100);
+  story.buyerPays().shares();
+  return story.wait(1);
+}
+
+function sharePart({ world, id: saleId }: SaleStory, lotId: string, birr: number): void {
+  world.approved(world.ask(ShareSaleProceeds, { saleId, partPayments: [{ lotId, amount: etb(birr) }] }, treasurer));
+}
+
+it.each([0, 10, 50, 100])(
+  'Members are never credited more than has come, if %i kg of a grade’s second lot are accepted',
+  (accepted) => {
+    const story = new SaleStory({ terms: { rejectsBorneBy: 'GRADE' } }).contracts(100, 100, 100);
+    let received = 0;
+    for (const [index, weight] of [100, accepted, 100].entries()) {
+      const lotId = story.sends(story.wait(1).delivers(index + 1, 100));
+      story.shares();
+      expect(sum(listCredits(story))).toBeLessThanOrEqual(received);
+      story.judges(lotId, weight);
+      if (weight > 0) story.buyerPays();
+      received += (weight * 260) / 100;
+      story.shares();
+      expect(sum(listCredits(story))).toBeLessThanOrEqual(received + 0.001);
+    }
+    story.ends().shares();
+    expect(sum(listCredits(story))).toBeCloseTo(received);
+  },
+);
+
+it('A part payment for a grade’s second lot goes to the member that has got nothing yet', () => {
+  const story = shareFirstLot();
+  const lotId = story.sends(story.delivers(2, 100));
+  story.judges(lotId, 100);
+  story.pay(exporter, 200_00, { direction: 'IN' });
+  sharePart(story, lotId, 200);
+  expect(listCredits(story)).toEqual([260, 200, 0]);
+  expect(story.shares().refusal?.code).toBe('NOTHING_TO_SHARE');
+});
+
+it('Nothing is held back from a member that delivered another grade', () => {
+  const story = shareFirstLot();
+  story.sends(story.delivers(2, 100));
+  story.judges(story.sends(story.delivers(3, 100, { grade: 'fermented' })), 100);
+  story.buyerPays().shares();
+  expect(listCredits(story)).toEqual([260, 0, 320]);
+});
+
+it('A sharing that corrects another member’s part payment holds back too', () => {
+  const story = shareFirstLot();
+  const lotId = story.sends(story.delivers(3, 100, { grade: 'fermented' }));
+  story.judges(lotId, 100);
+  story.pay(exporter, 100_00, { direction: 'IN' });
+  sharePart(story, lotId, 100);
+  story.sends(story.wait(1).delivers(2, 100));
+  sharePart(story, lotId, 99);
+  expect(listCredits(story)).toEqual([260, 0, 99]);
+});
