@@ -160,7 +160,7 @@ export class Settings extends MessageSettings implements InstallationSettings {
 
   @Setting(
     'JOINTLY_WORK_PER_PERSON',
-    'The work budget of a person: milliseconds of one core per second, of which a minute’s worth can be saved up (ten for pages). A mutation takes 5, a screen 1 to 50. Requests above it are refused for now.',
+    'The work budget of a person: milliseconds of one core per second, of which a minute’s worth can be saved up, or ten minutes’ worth for pages. A mutation takes 5, a screen 1 to 50. Requests above it are refused for now.',
     '100',
   )
   @IsWhole(1, 1_000_000)
