@@ -1,4 +1,5 @@
-import { moveClock } from '../../support/harness/client';
+import { caughtUp } from '../../support/harness/caught-up';
+import { eventually, moveClock } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { found } from '../../support/scenes/village';
 import { enterMembers, inviteAll, phoneOf } from './crowd';
@@ -21,12 +22,17 @@ it('A person whose telephone number changes while a batch of messages is being s
     receivers.answersAfter = new Promise<void>((done) => (answer = done));
     await moveClock(server, '2026-01-05T19:00:00.000Z');
     await inviteAll(village, { demandClosesAt: '2026-01-06T18:00:00Z' });
+    await caughtUp(server);
     await moveClock(server, '2026-01-06T05:00:00.000Z');
     await receivers.have(24);
     const recipients = receivers.posts.map(({ to }) => to);
     const waits = Array.from({ length: members }, (_, n) => phoneOf(n)).find((phone) => !recipients.includes(phone))!;
-    const { messages } = await village.by.coordinator.ask('{ messages { person { id phone } } }');
     const isTheirs = ({ person }: { person: { phone: string } }) => person.phone === waits;
+    // The list of messages may be a moment behind the gateway.
+    const { messages } = await eventually(
+      () => village.by.coordinator.ask('{ messages { person { id phone } } }'),
+      (listed) => listed.messages.some(isTheirs),
+    );
     await isReachedBy(village, messages.find(isTheirs).person.id, { phone: '+251922000000' });
     answer();
     await receivers.told('+251922000000', 'Oilseed');
