@@ -24,7 +24,8 @@ async function splitAtOnce(server: SpawnedServer, { by, members }: Village): Pro
     'decide',
     verdict(await by.coordinator.does('changeRules', { splitsAtOnce: true }, proposals)),
   );
-  const [payer, debtor] = [members[0]!, members[1]!];
+  const payer = members[0]!;
+  const debtor = members[1]!;
   const rows = members.slice(0, 3).map(({ enterpriseId }) => ({ enterpriseId }));
   const expense = { enterpriseId: payer.enterpriseId, title: 'Labels', paid: birr(90), rows };
   const { recordId } = await payer.by.does('splitExpense', expense, 'recordId');
