@@ -6,6 +6,7 @@ import { dirname, join, resolve } from 'node:path';
 import { machineHas } from '../storage/faults/real-faults';
 import { freshDirectory } from '../support/harness/spawned-server';
 import { afterTest } from '../support/harness/story';
+import { takeImage } from './folder-image';
 
 // oxlint-disable-next-line jointly/no-silenced-test -- a machine without the tools has just said so
 export const describeOnLinux = machineHas(['the tools of Linux'], 'The installer') ? describe : describe.skip;
@@ -102,11 +103,21 @@ function findTools(): string[] {
   return toolPaths;
 }
 
-/** A server that the installer has set up with the build "first", and on which an association was created. */
+let copyServerInUse: ((root: string) => void) | undefined;
+
+/**
+ * A server that the installer has set up with the build "first", and on which an association was created. The installer
+ * runs for the first such server, and the others are copies.
+ */
 export function serverInUse(): FakeServer {
   const server = new FakeServer();
+  if (copyServerInUse) {
+    copyServerInUse(server.root);
+    return server;
+  }
   expect(server.install(firstInstall)).toMatchObject({ status: 0 });
   server.write('state/data', 'what members entered');
   server.takeChanges();
+  copyServerInUse = takeImage(server.root);
   return server;
 }
