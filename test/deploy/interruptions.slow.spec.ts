@@ -1,6 +1,22 @@
 import { spawnSync } from 'node:child_process';
 import { readdirSync, rmSync } from 'node:fs';
+import { isLongRun } from '../support/harness/long-run';
 import { describeOnLinux, FakeServer, firstInstall, serverInUse } from './fake-server';
+
+/**
+ * The long run interrupts the installer before every change. CI does so before the first change by each program, and
+ * before and after the changes that decide the job.
+ */
+function chooseChanges(changes: readonly string[], deciding: RegExp): [number, string][] {
+  const programs = changes.map((change) => change.split(' ')[0]);
+  const isInSample = (index: number) =>
+    programs.indexOf(programs[index]) === index ||
+    [changes[index - 1], changes[index]].some((change) => deciding.test(change ?? ''));
+  return [...changes.entries()].filter(([index]) => isLongRun || isInSample(index));
+}
+
+const switchOfProgram = /^mv \/opt\//;
+const restoreOfData = /^restore/;
 
 describeOnLinux('The installer can be repeated after an interruption at any step of', () => {
   function withBackup(server: FakeServer): string[] {
@@ -12,22 +28,23 @@ describeOnLinux('The installer can be repeated after an interruption at any step
     rmSync(server.path('state/data'));
     return server;
   }
-  const jobs: [string, () => FakeServer, (server: FakeServer) => string[]][] = [
+  const jobs: [string, () => FakeServer, (server: FakeServer) => string[], RegExp][] = [
     [
       'a first install with data',
       () => new FakeServer(),
       (server) => [...firstInstall, ...withBackup(server), '--move'],
+      /^restore|^mv \/opt\/|restart caddy/,
     ],
-    ['an upgrade', serverInUse, () => []],
-    ['a restore on a running server without data', emptyServerInUse, withBackup],
+    ['an upgrade', serverInUse, () => [], switchOfProgram],
+    ['a restore on a running server without data', emptyServerInUse, withBackup, restoreOfData],
   ];
 
-  it.each(jobs)('%s', (_title, createServer, listArguments) => {
+  it.each(jobs)('%s', (_title, createServer, listArguments, deciding) => {
     const run = (server: FakeServer, fault = {}) =>
       server.install(listArguments(server), { build: 'second', input: 'the secret', ...fault });
     const undisturbed = createServer();
     expect(run(undisturbed).status).toBe(0);
-    for (const [index, change] of undisturbed.takeChanges().entries()) {
+    for (const [index, change] of chooseChanges(undisturbed.takeChanges(), deciding)) {
       const server = createServer();
       expect([change, run(server, { KILL_AT: String(index + 1) }).status]).not.toEqual([change, 0]);
       expect([change, run(server)]).toEqual([change, expect.objectContaining({ status: 0 })]);
@@ -38,7 +55,7 @@ describeOnLinux('The installer can be repeated after an interruption at any step
   it('an upgrade on a disk that gets full, and Jointly serves meanwhile', () => {
     const undisturbed = serverInUse();
     undisturbed.install([], { build: 'second' });
-    for (const [index, change] of undisturbed.takeChanges().entries()) {
+    for (const [index, change] of chooseChanges(undisturbed.takeChanges(), switchOfProgram)) {
       const server = serverInUse();
       const fault = { FAIL_AT: String(index + 1), FAILURE: 'No space left on device' };
       const { status, output } = server.install([], { build: 'second', ...fault });
