@@ -5,6 +5,9 @@ import { columnName } from '../choices';
 import { meanings, type ListedArticle } from './meanings';
 import { importOnPage, readOnPage, type Options } from './reading.fixture';
 
+/** As in test/support/harness/long-run.ts, which this library may not import. */
+const isLongRun = process.env['LONG_RUN'] !== undefined;
+
 type Answers = Record<string, string>;
 /** The cells of two rows, by the meanings of their columns. */
 type Columns = Record<string, string>;
@@ -46,13 +49,38 @@ const lists: Record<(typeof meanings)[number], Columns> = {
   limit: { ...withCase, limit: '24|36' },
 };
 
-const knownHeadings = uniqBy(readListHeadings('prices'), ({ meaning }) => meaning).map(({ text }) => text.trim());
+const knownHeadings = uniqBy(readListHeadings('prices'), ({ meaning }) => meaning);
 const headings = [
-  ...knownHeadings,
+  ...knownHeadings.map(({ text }) => text.trim()),
   ...['Price (USD)', 'Price (cents)', 'Price in $', 'Price %', 'Price per kg', 'Price (100 g)', 'Price from 12', '10+'],
   ...['Price incl. VAT', 'Net price', 'Case price', 'RRP per case', 'VAT (€)', 'VAT %', 'VAT code', 'VAT amount'],
   ...['Discount (€)', 'Discount value', 'Weight (g)', 'Weight (oz)', 'Stock (cases)', 'Max (kg)', 'Status', 'Total'],
 ];
+
+/** Headings that say something about the cells of a column with such a meaning, such as their unit or currency. */
+const tellingHeadings: [meaning: RegExp, heading: RegExp][] = [
+  [/^price$|Price$|^priceAlone$/, /price|RRP|10\+/i],
+  [/deposit/i, /USD|cents|\$|case/i],
+  [/^(from|priceUnit)$/, /per kg|100 g|from|10\+/],
+  [/^tax$/, /VAT|%/],
+  [/^discount$/, /Discount|%/],
+  [/^(weight|content|unit)$/, /Weight|kg/],
+  [/available$|^limit$/, /Stock|Max|Status/],
+];
+
+/**
+ * The long run tries all headings. In CI, a meaning gets its own heading, those that tell about its cells, and every
+ * sixth of the others. The meanings take turns, so each heading is tried on several of them.
+ */
+function chooseHeadings(meaning: (typeof meanings)[number]): string[] {
+  const isTelling = (heading: string) =>
+    tellingHeadings.some(([ofMeaning, ofHeading]) => ofMeaning.test(meaning) && ofHeading.test(heading));
+  const turn = meanings.indexOf(meaning);
+  return headings.filter(
+    (heading, index) =>
+      isLongRun || knownHeadings[index]?.meaning === meaning || isTelling(heading) || (turn + index) % 6 === 0,
+  );
+}
 
 function writeList(columns: Columns, meaning: string, heading: string) {
   const headingRow = Object.keys(columns).map((columnMeaning, index) =>
@@ -90,7 +118,7 @@ it.each(meanings)('A column that was chosen as "%s" can be read so under any hea
   expect(neutral.articles).not.toEqual([]);
 
   const vetoes = [];
-  for (const heading of headings) {
+  for (const heading of chooseHeadings(meaning)) {
     const list = writeList(lists[meaning], meaning, heading);
     const answers = await findAnswers(list, { columns }, start, neutral.articles);
     if (answers) await importOnPage(list, { columns, answers });
