@@ -1,7 +1,7 @@
 import { instant, type Instant } from '@jointly/kernel';
 import { findMemberInvoice } from '../../invoices/content';
 import { AssetStory, custodian, Disputes, etb, hourlyTariff, idIn, january } from '../../testing';
-import { memberId, price, tomorrow } from '../../testing';
+import { isLongRun, memberId, price, tomorrow } from '../../testing';
 import { RecordPastUse, SetTariff, WithdrawUse } from './commands';
 
 const hirer = memberId(1);
@@ -144,6 +144,16 @@ it.each([
   expect(story.wait(1).owes(hirer)).toBe(stillOwed - 400_00);
 });
 
+/** Keeps the histories in which a step follows another for the first time. */
+function keepNewSequels<Step extends string>(histories: readonly Step[][]): Step[][] {
+  const seen = new Set<string>();
+  return histories.filter(([first, second, third]) => {
+    const { size } = seen;
+    seen.add(`${first}, ${second}`).add(`${second}, ${third}`);
+    return seen.size > size;
+  });
+}
+
 describe.each([
   ['the group', {}],
   ['a member', { owner: { kind: 'ENTERPRISE', enterpriseId: lender } as const }],
@@ -169,7 +179,7 @@ describe.each([
     .filter((history) => new Set(history).size === 3 && history.slice(0, 2).some((name) => name.startsWith('raised')));
 
   it('leaves nothing in the books once it is withdrawn, whatever happened before', () => {
-    const leftOver = histories.flatMap((history) => {
+    const leftOver = (isLongRun ? histories : keepNewSequels(histories)).flatMap((history) => {
       const { story, bookingId } = invoiced();
       for (const name of history) steps[name](story);
       withdraw(story, bookingId);
