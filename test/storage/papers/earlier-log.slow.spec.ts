@@ -6,6 +6,7 @@ import { checkDatabase } from '../../../apps/api/src/doctor/database';
 import { checkPapers } from '../../../apps/api/src/doctor/places';
 import { readSettings } from '../../../apps/api/src/core/settings/settings';
 import { jointly } from '../../support/harness/command-line';
+import { isLongRun } from '../../support/harness/long-run';
 import { SpawnedServer, startFails } from '../../support/harness/spawned-server';
 import { afterTest } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
@@ -42,8 +43,14 @@ async function storePaper(settings: Record<string, string>): Promise<string> {
   return server.directory;
 }
 
-describe.each(['folder', 'bucket'])('A %s with the papers of a lost log', (kind) => {
-  it.each(['EventStoreDB', 'SQLite'])('keeps a new server from creating a log on %s', async (store) => {
+// CI meets each kind of place and each store once. The long run has all pairs.
+describe.each([
+  ['folder', 'SQLite'],
+  ['bucket', 'EventStoreDB'],
+])('A %s with the papers of a lost log', (kind, storeInCi) => {
+  const stores = isLongRun ? ['EventStoreDB', 'SQLite'] : [storeInCi];
+
+  it.each(stores)('keeps a new server from creating a log on %s', async (store) => {
     const isEmbedded = store === 'SQLite';
     const url = isEmbedded ? 'sqlite:' : database.url;
     const before = { ...masterKey, JOINTLY_EVENT_STORE_URL: url, JOINTLY_PAPERS_DIR: await newPlace(kind) };
