@@ -14,9 +14,27 @@ const cases = Object.entries(mistakes).flatMap(([name, mistake]) =>
     .map((variant) => [name, variant] as const),
 );
 
+/** Jointly refuses the second of these entries, or records nothing for it, so there is no mistake to mend. */
+const notEnteredTwice = new Set([
+  'a write-off has a wrong reason',
+  'dues have a wrong rate',
+  'an inspection rejects good goods',
+  'an invoice has a wrong amount',
+  'a hand-out has wrong quantities',
+  'a round’s invoice has too much freight',
+  'a booking is made for the wrong member',
+  'a member reports wrong sales',
+  'a founder signs for a wrong number of shares',
+  'a record has a wrong amount, and is withdrawn',
+  'a record has a wrong day, and is withdrawn',
+  'a record has the wrong supplier, and is withdrawn',
+  'a repayment has a wrong amount',
+]);
+
 describe('A simulated mistake that is corrected later', () => {
   it.each(cases)('leaves no trace in the figures if %s (%s)', async (name, variant) => {
-    expect(await requireNoTrace(new Play(), name, variant, 0)).toBe(true);
+    const canBeMade = variant !== 'entered twice' || !notEnteredTwice.has(name);
+    expect(await requireNoTrace(new Play(), name, variant, 0)).toBe(canBeMade);
   });
 
   it.each([1, 2, 3, 4, 5, 6])(
