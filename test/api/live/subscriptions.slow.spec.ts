@@ -56,6 +56,18 @@ it('A member’s subscription reports its own demand, and sends nothing for a co
   expect(member.messages.some(shows(321))).toBe(false);
 });
 
+it('The first answer of a subscription includes what was written just before', async () => {
+  const listener = await connect('coordinator@village');
+  await listener.subscribe(tasks).message();
+  const open = () => village.by.coordinator.does('openBulkPurchase', opening(village), 'purchaseId');
+  for (let round = 0; round < 5; round++) {
+    // Under load, the read models fall behind the log.
+    const [opened] = (await Promise.all(Array.from({ length: 20 }, open))).toReversed();
+    const query = `subscription { jointActionChanged(id: "${opened!['purchaseId']}") { title } }`;
+    expect(await listener.subscribe(query).message()).toEqual({ title: 'Oilseed for spring' });
+  }
+});
+
 it.each(['savings { sequence }', 'savings { when: asOf }', 'reliability { __typename }'])(
   'A subscription to %s is refused, since its answer would change with every event',
   async (fields) => {

@@ -3,6 +3,7 @@
 // with a token, or a program whose token is the secret of its key. A `Watch` is one running subscription.
 import { randomUUID } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
+import { once } from 'es-toolkit';
 import { orThrow } from '@jointly/kernel';
 import { GraphQLError, type ExecutionArgs, type GraphQLSchema } from 'graphql';
 import { makeServer, type Server, type SubscribePayload } from 'graphql-ws';
@@ -142,8 +143,10 @@ export class Protocol {
       // An iterator that fails at once ends only this subscription. A thrown error would close the connection.
       return { [Symbol.asyncIterator]: () => ({ next: () => Promise.reject(refusal) }) };
     }
-    const { watches } = subscriber;
-    const read: Read = (cursor) => this.read(subscriber, args, cursor);
+    const { watches, association } = subscriber;
+    // An app often subscribes to what it has just created, so the first answer can't be as old as the last beat.
+    const catchUp = once(() => this.subscribers.catchUp(association));
+    const read: Read = (cursor) => catchUp().then(() => this.read(subscriber, args, cursor));
     const onEnd = () => watches.delete(watch);
     const watch: Watch = new Watch(cost, read, this.turns, onEnd);
     watches.add(watch);

@@ -67,7 +67,14 @@ export class Subscribers {
     throw new Fault('RATE_LIMITED', `You can have ${limit}. End one, or select fewer fields.`, 429);
   }
 
-  /** Returns the consistency token of the last beat. An answer has to include all events up to that token. */
+  /** Makes all further answers in an association include the events that are in the log now. */
+  async catchUp(association: AssociationId): Promise<void> {
+    const { models, tokens } = this.installation;
+    const audience = this.audiences.get(association);
+    if (audience) audience.atLeast = tokens.encode(association, await models.head());
+  }
+
+  /** Returns the consistency token of the last `catchUp`. An answer has to include all events up to that token. */
   atLeastIn(association: AssociationId): string | undefined {
     return this.audiences.get(association)?.atLeast;
   }
@@ -78,13 +85,13 @@ export class Subscribers {
    * also marked once a minute.
    */
   async beat(): Promise<void> {
-    const { models, tokens } = this.installation;
+    const { models } = this.installation;
     for (const [association, audience] of this.audiences) {
       const minute = models.clock.now().slice(0, 'YYYY-MM-DDThh:mm'.length);
       const seen = `${models.log.sizeOf(association)} ${minute}`;
       const hasChanged = seen !== audience.seen;
       if (hasChanged) {
-        audience.atLeast = tokens.encode(association, await models.head());
+        await this.catchUp(association);
         audience.seen = seen;
       }
       for (const connections of audience.byId.values()) {
