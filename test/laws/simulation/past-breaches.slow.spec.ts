@@ -10,6 +10,7 @@ import { ownFirm } from './laws/own-firm';
 import { partsAddUp } from './laws/parts-add-up';
 import { pocket } from './laws/pocket';
 import { wasOffered } from './laws/was-offered';
+import { recordedAgain } from './laws/recorded-again';
 import { replaySaved, type SavedHistory } from './saved';
 import { quickLaws } from './laws';
 import { isLongRun } from '../../support/harness/long-run';
@@ -283,4 +284,9 @@ const histories: Record<string, SavedHistory> = {
 
 it.each(Object.entries(histories))('The laws hold if %s', async (_title, history) => {
   expect(await replaySaved(history, isLongRun ? quickLaws : [])).toBeUndefined();
+});
+
+it('A record that is entered again gets its payment back from a payout that was open before', async () => {
+  const history = histories['officers restore an entry that a bounced payment had corrected']!;
+  expect(await replaySaved({ ...history, law: recordedAgain })).toBeUndefined();
 });

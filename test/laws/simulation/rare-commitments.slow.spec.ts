@@ -271,3 +271,8 @@ const histories: Record<string, SavedHistory> = {
 it.each(Object.entries(histories))('The laws hold if %s', async (_title, history) => {
   expect(await replaySaved(history, isLongRun ? quickLaws : [])).toBeUndefined();
 });
+
+it('A bill that is issued a third time leaves another bill the credit that it had lost to it', async () => {
+  const history = histories['the refund that settled a bill is lowered after that bill was voided and entered again']!;
+  expect(await replaySaved({ ...history, law: enteredAgain })).toBeUndefined();
+});

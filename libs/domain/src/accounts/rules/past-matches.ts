@@ -6,9 +6,10 @@
 //
 // An item's `left` is the part that was not reversed, and `open` is the part of that which is not matched. A payment of
 // 40 that settles a bill has 40 left and 0 open. A change with `minor` below zero lowered a match.
-import { uniq } from 'es-toolkit';
+import { groupBy, uniq } from 'es-toolkit';
 import { sumMinor } from '@jointly/kernel';
 import type { Item, Match } from '../state/account';
+import { regainsPayments } from '../state/debt-of-bill';
 import { toObligationId } from '../state/item-ids';
 import type { Draft } from './draft';
 
@@ -62,4 +63,23 @@ export function undoRecovery(draft: Draft, creditId: string, correction: Item, l
     draft.reduce(match, amountToFree);
     amountToFree -= Math.min(amountToFree, match.minor);
   }
+}
+
+/** How much of a credit the bill at the place `nth` in the order of posting got back from the corrections before it. */
+export interface Regained {
+  readonly credit: string;
+  readonly nth: number;
+  minor: number;
+}
+
+/**
+ * Lists the credit that a bill got back when it was issued again, and has lost since, such as to a bill with a better
+ * claim. If the bill is issued a third time, it may not take that credit back.
+ */
+export function listRegainedAndLost(bill: Item): Regained[] {
+  if (!regainsPayments(bill)) return [];
+  const changes = (bill.lostMatches ?? []).filter(({ by }) => by === bill.itemId);
+  return Object.entries(groupBy(changes, ({ credit }) => credit))
+    .map(([credit, ofCredit]) => ({ credit, nth: bill.nth, minor: -sumMinor(ofCredit) }))
+    .filter(({ minor }) => minor > 0);
 }

@@ -31,15 +31,18 @@ import { findIssueDate, findKnownDate, isPostedAfter, itemsOfAction, itemsOfDeci
 import { isShareOfOutlay } from '../state/records';
 import { findSwappedDecision, isStandingDecision } from './dispute-reductions';
 import type { Draft } from './draft';
-import { sumRecovered, undoRecovery } from './past-matches';
+import { listRegainedAndLost, sumRecovered, undoRecovery } from './past-matches';
 import { spareAmount } from './spare-credit';
 
+/** Lists the bills of a chain. The bills of a recorded action don't continue each other, but belong to one debt. */
+const listBills = ({ items }: OpenAccount, bill: Item): Item[] =>
+  isOfRecord(bill) ? billsOfDebt(items, bill) : billsOfChain(items, bill);
+
 /** Lists the corrections that lowered a bill's chain, without decisions on disputes and returns of prepayments. */
-function listCorrections({ items }: OpenAccount, bill: Item): Item[] {
-  const bills = isOfRecord(bill) ? billsOfDebt(items, bill) : billsOfChain(items, bill);
-  const billIds = bills.map(({ itemId }) => itemId);
+function listCorrections(account: OpenAccount, bill: Item): Item[] {
+  const billIds = listBills(account, bill).map(({ itemId }) => itemId);
   if (!bill.action) return [];
-  return itemsOfAction(items, bill.action).filter(
+  return itemsOfAction(account.items, bill.action).filter(
     ({ itemId, undoes = '' }) =>
       billIds.includes(undoes) && !isPostedByDecision(itemId) && !isDeferral(itemId) && !isPrepayment(itemId),
   );
@@ -86,7 +89,7 @@ function listUndoneMatches({ items }: OpenAccount, correction: Item): Match[] {
 
 /**
  * Lists the matches by which a credit has paid other debts since a correction. A member's debt that fell due meanwhile
- * is left out. It keeps the credit, because the member saw it as paid.
+ * is left out. It keeps the credit, because the member saw it as paid. So does a refund that was paid meanwhile.
  */
 function listMatchesSince(account: OpenAccount, creditId: string, correction: Item, now: Instant): Match[] {
   const { items, whose } = account;
@@ -96,7 +99,9 @@ function listMatchesSince(account: OpenAccount, creditId: string, correction: It
     if (isSameShare || isOfSameChain(items, bill, correction)) return false;
     const dueAt = currentDueDate(items, bill) ?? now;
     const fellDue = whose.party.kind === 'MEMBER' && (findKnownDate(correction) ?? now) < dueAt && dueAt < now;
-    if (bill.kind !== 'OBLIGATION' || fellDue) return false;
+    // Money that was paid out before the correction was not meant to refund it. It is a debt like any other.
+    const isDebt = bill.kind === 'OBLIGATION' || (bill.kind === 'PAYMENT' && bill.nth < correction.nth);
+    if (!isDebt || fellDue) return false;
     const causeOfMatch = items.get(by);
     return causeOfMatch !== undefined && causeOfMatch.nth >= correction.nth;
   });
@@ -210,7 +215,7 @@ export function settleAsBefore(draft: Draft, billId: string, now: Instant): void
   const latestCorrectionsFirst = corrections.toReversed();
   // A bill of 100 was paid and voided. Its replacement regained the payment, and was voided too. Both corrections have
   // undone a match of 100, but the third bill claims only 100. `regained` has such amounts, so that they count once.
-  const regained: Regained[] = [];
+  const regained = listBills(draft.account, draft.item(billId)).flatMap(listRegainedAndLost);
   for (const correction of [...latestCorrectionsFirst, ...redatings])
     for (const { credit, minor, by } of listUndoneMatches(draft.account, correction)) {
       const regainedSince = regained.filter((entry) => entry.credit === credit && entry.nth > correction.nth);
@@ -247,13 +252,6 @@ function regainCredit(draft: Draft, { billId, credit, correction }: CreditToRega
     for (const match of matchesWithOtherBills) draft.reduce(match, neededAmount - findSpare());
     neededAmount -= draft.match(billId, itemId, Math.min(neededAmount, findSpare()));
   }
-}
-
-/** How much of a credit the bill at the place `nth` got back from the corrections before it. */
-interface Regained {
-  readonly credit: string;
-  readonly nth: number;
-  minor: number;
 }
 
 /** Takes up to `limit` off these amounts, and returns what it took. */
