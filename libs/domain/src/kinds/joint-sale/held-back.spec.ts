@@ -1,6 +1,7 @@
 import { sum } from 'es-toolkit';
 import { etb, exporter, memberId, SaleStory, treasurer } from '../../testing';
 import { ShareSaleProceeds } from './commands';
+import { describeInterimProceeds } from './interim-proceeds';
 
 const listCredits = (story: SaleStory) => [1, 2, 3].map((member) => (0 - story.owes(memberId(member))) / 100);
 
@@ -65,4 +66,49 @@ it('A sharing that corrects another member’s part payment holds back too', () 
   story.sends(story.wait(1).delivers(2, 100));
   sharePart(story, lotId, 99);
   expect(listCredits(story)).toEqual([260, 0, 99]);
+});
+
+it('What a member keeps in one grade is not held back from the members of another', () => {
+  const story = new SaleStory({ members: 4, terms: { rejectsBorneBy: 'GRADE' } });
+  for (const member of [3, 4]) story.promises(member, 100, { grade: 'fermented' });
+  story.contracts(100, 100);
+  story.judges(story.sends(story.delivers(1, 100)), 100);
+  story.buyerPays();
+  story.judges(story.sends(story.delivers(3, 100, { grade: 'fermented' })), 100);
+  story.buyerPays().shares();
+  story.sends(story.wait(1).delivers(2, 100));
+  const lotId = story.sends(story.delivers(4, 100, { grade: 'fermented' }));
+  story.judges(lotId, 100);
+  story.pay(exporter, 200_00, { direction: 'IN' });
+  sharePart(story, lotId, 200);
+  expect([...listCredits(story), -story.owes(memberId(4)) / 100]).toEqual([260, 0, 320, 200]);
+});
+
+describe('Member 1 keeps 260 and member 2 is credited 200, although the share of each is 230', () => {
+  function begin() {
+    const story = new SaleStory({ terms: { rejectsBorneBy: 'GRADE' } }).contracts(100, 100, 100);
+    const firstDeliveryId = story.delivers(1, 100);
+    story.judges(story.sends(firstDeliveryId), 100);
+    story.buyerPays().shares();
+    const lotId = story.sends(story.wait(1).delivers(2, 100));
+    story.judges(lotId, 100);
+    story.pay(exporter, 200_00, { direction: 'IN' });
+    sharePart(story, lotId, 200);
+    return { story, firstDeliveryId };
+  }
+
+  it('Member 1 keeps nothing if its delivery was really another member’s', () => {
+    const { story, firstDeliveryId } = begin();
+    story.confirms(story.weighs(3, 100, { corrects: firstDeliveryId }));
+    story.shares();
+    expect(listCredits(story)).toEqual([0, 230, 230]);
+  });
+
+  it.each([
+    ['during', true],
+    ['after', false],
+  ])('The results count all 460 %s the sharing', (_when, isBeingShared) => {
+    const { shared, sellers } = describeInterimProceeds(begin().story.ends().sale, isBeingShared);
+    expect([shared, sellers.map(({ earned }) => earned)]).toEqual([460_00, [230_00, 230_00, 0]]);
+  });
 });

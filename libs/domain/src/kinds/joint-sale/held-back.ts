@@ -2,8 +2,9 @@
 //
 // Ana was credited the 260 that the buyer paid for her lot. Once Ben's lot of that grade is sent, half of the 260 are
 // Ben's. But Ana keeps her credit until the final sharing, so the 130 that she has too much are held back from Ben.
-import { sumBy } from 'es-toolkit';
-import { allocate, Decimal, money, subtractMoney, type EnterpriseId, type Money } from '@jointly/kernel';
+import { sumBy, uniq } from 'es-toolkit';
+import { allocate, Decimal, money, type EnterpriseId, type Money } from '@jointly/kernel';
+import { getOrThrow } from '../../framework/get-or-throw';
 import { creditedTo, type Sale } from './state';
 
 interface Result {
@@ -13,35 +14,75 @@ interface Result {
   readonly due: Money;
 }
 
-/** Lists the members that delivered goods of a grade that one of these members delivered too. */
-function listSharingGradeWith({ deliveries }: Sale, ids: readonly EnterpriseId[]): Set<EnterpriseId> {
-  const all = [...deliveries.values()];
-  const grades = new Set(all.filter(({ enterpriseId }) => ids.includes(enterpriseId)).map(({ grade }) => grade));
-  return new Set(all.filter(({ grade }) => grades.has(grade)).map(({ enterpriseId }) => enterpriseId));
+/** What each member keeps in any case, in minor units. That is its credit so far, unless a correction lowers it. */
+type LeastDues = ReadonlyMap<EnterpriseId, number>;
+
+/** A member, with what it keeps above its share, and what it would get beyond its least due. Both are minor units. */
+interface Member {
+  readonly id: EnterpriseId;
+  readonly grades: readonly string[];
+  readonly excess: number;
+  newCredit: number;
 }
 
-/** Lowers the new credits of a grade's members, in proportion, by what others of that grade keep above their share. */
+function listMembers(sale: Sale, results: ReadonlyMap<EnterpriseId, Result>, leastDues: LeastDues): Member[] {
+  const deliveries = Map.groupBy(sale.deliveries.values(), ({ enterpriseId }) => enterpriseId);
+  return [...results].map(([id, { proceeds, due }]) => {
+    const { advances } = creditedTo(sale, id);
+    const grades = uniq((deliveries.get(id) ?? []).map(({ grade }) => grade)).toSorted();
+    const excess = due.minor - Math.max(proceeds.minor, advances.minor);
+    return { id, grades, excess, newCredit: due.minor - getOrThrow(leastDues, id) };
+  });
+}
+
+/** Takes up to this amount off the members' new credits, in proportion. Returns what it took. */
+function lowerNewCredits({ saleId, currency }: Sale, members: readonly Member[], minor: number): number {
+  const gainers = members.filter(({ newCredit }) => newCredit > 0);
+  const available = sumBy(gainers, ({ newCredit }) => newCredit);
+  const taken = Math.min(minor, available);
+  if (taken === 0) return 0;
+  const weights = gainers.map(({ id, newCredit }) => ({ id, weight: new Decimal(newCredit) }));
+  const parts = allocate(money(taken, currency), weights, { action: saleId, line: 'held back' });
+  for (const gainer of gainers) gainer.newCredit -= parts.get(gainer.id)?.minor ?? 0;
+  return taken;
+}
+
+/**
+ * Holds an amount back from the members of these grades. One of them may have got its share already, as what it keeps
+ * in another grade. The rest is then held back in that grade.
+ */
+function holdBackInGrades(sale: Sale, members: readonly Member[], grades: ReadonlySet<string>, minor: number): void {
+  const sharers = members.filter((member) => member.grades.some((grade) => grades.has(grade)));
+  const rest = minor - lowerNewCredits(sale, sharers, minor);
+  const linkedGrades = new Set(sharers.flatMap((member) => member.grades));
+  if (rest > 0 && linkedGrades.size > grades.size) holdBackInGrades(sale, members, linkedGrades, rest);
+}
+
+/** Lowers the new credits of a grade's members by what others of that grade keep above their share. */
 export function holdBackUncovered<R extends Result>(
   sale: Sale,
   results: ReadonlyMap<EnterpriseId, R>,
+  leastDues: LeastDues,
 ): ReadonlyMap<EnterpriseId, R> {
-  const members = [...results].map(([id, { proceeds, due }]) => {
-    const { advances, inAll } = creditedTo(sale, id);
-    return { id, excess: due.minor - Math.max(proceeds.minor, advances.minor), newCredit: due.minor - inAll.minor };
-  });
-  const keepers = members.filter(({ excess }) => excess > 0);
-  const sharers = listSharingGradeWith(
-    sale,
-    keepers.map(({ id }) => id),
+  const members = listMembers(sale, results, leastDues);
+  // Members with one grade come first, since fewer others can cover what they keep.
+  const keepers = members.filter(({ excess }) => excess > 0).toSorted((a, b) => a.grades.length - b.grades.length);
+  for (const alike of Map.groupBy(keepers, ({ grades }) => JSON.stringify(grades)).values()) {
+    const keptGrades = new Set(alike.flatMap(({ grades }) => grades));
+    const keptAmount = sumBy(alike, ({ excess }) => excess);
+    holdBackInGrades(sale, members, keptGrades, keptAmount);
+  }
+  return new Map(
+    members.map(({ id, newCredit }) => {
+      const due = money(getOrThrow(leastDues, id) + newCredit, sale.currency);
+      return [id, { ...getOrThrow(results, id), due }];
+    }),
   );
-  const gainers = members.filter(({ id, newCredit }) => newCredit > 0 && sharers.has(id));
-  const total = Math.min(
-    sumBy(keepers, ({ excess }) => excess),
-    sumBy(gainers, ({ newCredit }) => newCredit),
-  );
-  if (total === 0) return results;
-  const weights = gainers.map(({ id, newCredit }) => ({ id, weight: new Decimal(newCredit) }));
-  const heldBack = allocate(money(total, sale.currency), weights, { action: sale.saleId, line: 'held back' });
-  const lower = (id: EnterpriseId, { due }: R) => subtractMoney(due, heldBack.get(id) ?? money(0, sale.currency));
-  return new Map([...results].map(([id, result]) => [id, { ...result, due: lower(id, result) }]));
+}
+
+/** What the last sharing held back of a member's share, in minor units. */
+export function findHeldBack(sale: Sale, id: EnterpriseId): number {
+  const { share } = creditedTo(sale, id);
+  if (!share || sale.terms.rejectsBorneBy !== 'GRADE') return 0;
+  return Math.max(0, share.proceeds.minor - share.costs.minor - share.due.minor);
 }

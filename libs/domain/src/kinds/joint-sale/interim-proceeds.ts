@@ -7,6 +7,7 @@
 // last `share`, and its advances and proceeds so far (`inAll`).
 import { sumBy } from 'es-toolkit';
 import { gatePrice, ifSet, noProceeds, sumAmounts, type AmountAlone, type SaleProceeds } from '@jointly/kernel';
+import { findHeldBack } from './held-back';
 import { taxOfLot } from './invoice';
 import { isJudged, isPaidAsBilled } from './phase';
 import { isGainProven } from './proof';
@@ -36,12 +37,13 @@ export function listGateBaselines(
 }
 
 /**
- * A member's proceeds before costs, as far as they were credited to it. It keeps its last share if a bill is open
- * again. Money that came after the last sharing does not count yet.
+ * A member's proceeds before costs, as far as they were credited to it or held back for it. It keeps its last share if
+ * a bill is open again. Money that came after the last sharing does not count yet.
  */
 function findSharedProceeds(sale: Sale, { enterpriseId, proceeds, costs }: Share): number {
   const { inAll, share } = creditedTo(sale, enterpriseId);
-  return Math.min(inAll.minor + costs.minor, Math.max(proceeds.minor, share?.proceeds.minor ?? 0));
+  const assigned = inAll.minor + findHeldBack(sale, enterpriseId);
+  return Math.min(assigned + costs.minor, Math.max(proceeds.minor, share?.proceeds.minor ?? 0));
 }
 
 function describeSellers(sale: Sale, shares: readonly Share[], findProceeds: (share: Share) => number) {
@@ -74,9 +76,7 @@ export function describeInterimProceeds(sale: Sale, isBeingShared: boolean): Sal
   if (!hasInterimProceeds(sale)) return noProceeds;
   const lots = [...sale.lots.values()];
   const shares = listShares(sale);
-  // What a sharing holds back (see held-back.ts) is not credited, and so does not count yet.
-  const findNewProceeds = ({ proceeds, due, costs }: Share) => Math.min(proceeds.minor, due.minor + costs.minor);
-  const findProceeds = (share: Share) => (isBeingShared ? findNewProceeds(share) : findSharedProceeds(sale, share));
+  const findProceeds = (share: Share) => (isBeingShared ? share.proceeds.minor : findSharedProceeds(sale, share));
   return {
     price: sumBy(lots, ({ result }) => result?.amount.minor ?? 0),
     tax: sumBy(lots, (lot) => taxOfLot(lot)),

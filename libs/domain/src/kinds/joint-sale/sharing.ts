@@ -172,22 +172,32 @@ function findLeastDue({ terms }: Sale, { advances, inAll }: Credit, isFinal: boo
 function findCorrectedDue(sale: Sale, id: EnterpriseId, correctedParts: Parts | undefined): number | undefined {
   const { share } = creditedTo(sale, id);
   if (!share || !correctedParts) return undefined;
-  const change = (correctedParts.get(id)?.toNumber() ?? 0) - share.proceeds.minor;
-  return change === 0 ? undefined : share.due.minor + change;
+  const correctedPart = correctedParts.get(id)?.toNumber() ?? 0;
+  const change = correctedPart - share.proceeds.minor;
+  if (change === 0) return undefined;
+  // What a member kept above its share of a grade (see held-back.ts) may have been for the goods that were corrected.
+  const losesExcess = change < 0 && sale.terms.rejectsBorneBy === 'GRADE';
+  return Math.min(share.due.minor + change, losesExcess ? correctedPart : Infinity);
+}
+
+/** Sums the quantity that each member handed over, and what traders would have paid for it at the gate. */
+function measureDeliveries(sale: Sale): { handedOver: Parts; valueAtGate: Parts } {
+  const byMember = (measure: (delivery: Delivery) => Decimal): Parts =>
+    sumByMember([...sale.deliveries.values()].map((delivery) => [delivery.enterpriseId, measure(delivery)]));
+  const handedOver = byMember(({ quantity }) => quantityToDecimal(quantity));
+  const valueAtGate = byMember((delivery) => {
+    const gatePrices = gatePricesAt(sale, delivery.weighedAt);
+    return new Decimal(calculateGradedWorth(sale, [delivery], gatePrices).minor);
+  });
+  return { handedOver, valueAtGate };
 }
 
 function calculateMemberParts(
   sale: Sale,
   partPayments?: readonly PartPayment[],
 ): ReadonlyMap<EnterpriseId, MemberPart> {
-  const { deliveries, currency } = sale;
-  const byMember = (measure: (delivery: Delivery) => Decimal): Parts =>
-    sumByMember([...deliveries.values()].map((delivery) => [delivery.enterpriseId, measure(delivery)]));
-  const handedOver = byMember(({ quantity }) => quantityToDecimal(quantity));
-  const valueAtGate = byMember((delivery) => {
-    const gatePrices = gatePricesAt(sale, delivery.weighedAt);
-    return new Decimal(calculateGradedWorth(sale, [delivery], gatePrices).minor);
-  });
+  const { currency } = sale;
+  const { handedOver, valueAtGate } = measureDeliveries(sale);
   const proceedsBefore = shareProceeds(sale);
   const allProceeds = partPayments ? shareProceeds(withPartPayments(sale, partPayments)) : proceedsBefore;
   const correctedParts = correctLastSharing(sale);
@@ -196,6 +206,7 @@ function calculateMemberParts(
   const amountFor = (parts: Parts, id: EnterpriseId): Money => money(parts.get(id)?.toNumber() ?? 0, currency);
 
   const memberParts = new Map<EnterpriseId, MemberPart>();
+  const leastDues = new Map<EnterpriseId, number>();
   for (const id of [...participants(sale)].sort()) {
     const proceeds = amountFor(allProceeds, id);
     const costs = amountFor(allCosts, id);
@@ -205,8 +216,10 @@ function calculateMemberParts(
     const due = money(Math.max(proceeds.minor - costs.minor, leastDue), currency);
     const quantity = handedOver.get(id) ?? new Decimal(0);
     memberParts.set(id, { proceeds, costs, quantity, due, alone: amountFor(valueAtGate, id) });
+    leastDues.set(id, leastDue);
   }
-  return sale.terms.rejectsBorneBy === 'GRADE' && !isFinal ? holdBackUncovered(sale, memberParts) : memberParts;
+  const holdsBack = sale.terms.rejectsBorneBy === 'GRADE' && !isFinal;
+  return holdsBack ? holdBackUncovered(sale, memberParts, leastDues) : memberParts;
 }
 
 /** Each member's result by now, or once `partPayments` are shared too. `amount` is what was not credited yet. */
