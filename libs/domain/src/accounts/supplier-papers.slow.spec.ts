@@ -35,6 +35,11 @@ class Papers {
     return this;
   }
 
+  receive(amount: number): this {
+    this.story.pay(supplierId, amount * 100, { direction: 'IN' });
+    return this;
+  }
+
   writeOffAll(): this {
     this.story.wait(100);
     for (const itemId of Object.keys(this.story.openOn(supplierId))) this.story.writeOff(supplierId, itemId);
@@ -53,6 +58,7 @@ type Steps = (papers: Papers) => Papers;
 const beginnings: Record<string, Steps> = {
   'the goods are paid': (papers) => papers.pay('goods'),
   'the goods are paid in part': (papers) => papers.pay('goods', 20_000),
+  'the goods are paid, and the supplier has sent money unasked': (papers) => papers.pay('goods').receive(4_000),
   'the freight is paid': (papers) => papers.pay('freight'),
   'the rest of the goods is written off': (papers) => papers.pay('freight').pay('goods', 20_000).writeOffAll(),
   'a credit note was written off and voided': (papers) =>
@@ -97,4 +103,11 @@ it('A credit note that is entered again pays no more of what the supplier owes a
   const bill = { itemId: 'sold', action, amount: etb(5_000), dueAt: papers.story.world.now };
   papers.story.does(PostObligation, { party: { kind: 'SUPPLIER', id: supplierId }, ...bill }, systemActor);
   expect(papers.again('note').story.openOn(supplierId)).toEqual({ sold: 3_150_00 });
+});
+
+it('A paper that only got a voided paper’s payment leaves it to that paper, however often it is entered again', () => {
+  const papers = new Papers().enter('goods').pay('goods').void('goods').enter('freight').again('freight');
+  const before = papers.enter('goods').read();
+  expect(before).toMatchObject({ goods: 0, freight: -3_000_00 });
+  for (const name of ['freight', 'goods', 'freight'] as const) expect(papers.again(name).read()).toEqual(before);
 });

@@ -6,7 +6,8 @@
 // A match says how much of one item another settles, and `by` names the posting that made it. An item's `changed` lists
 // what its posting did to earlier matches, and `nth` is its place in the order of posting. A voiding `undoes` its
 // paper, which then has nothing `left`. A credit note `undoes` a part of its invoice. `open` is the unmatched part.
-import { partition } from 'es-toolkit';
+import { partition, uniq } from 'es-toolkit';
+import { sumMinor } from '@jointly/kernel';
 import type { Item, Items, Match } from '../state/account';
 import { billsOfDebt, findDebtId } from '../state/debts';
 import { itemsOfAction } from '../state/items';
@@ -31,7 +32,21 @@ export function settleLikeVoidedPaper(draft: Draft, paper: Item): void {
   const freed = voidings.flatMap((voiding) => listFreed(items, voiding));
   const [borrowed, own] = partition(freed, ({ wasBorrowed }) => wasBorrowed);
   const lastBorrowed = borrowed.filter(({ voiding }) => voiding === voidings.at(-1));
-  for (const amount of [...own, ...lastBorrowed]) regain(draft, paper.itemId, amount);
+  const stillOwn = own.map((amount) => ({ ...amount, minor: amount.minor - sumTakenBack(draft, amount, voidedIds) }));
+  for (const amount of [...stillOwn, ...lastBorrowed]) regain(draft, paper.itemId, amount);
+}
+
+/**
+ * How much of a freed amount a later version of the paper had again, and then lost to another paper that was entered
+ * again and had the better claim.
+ */
+function sumTakenBack(draft: Draft, { freedId, voiding }: Freed, versionIds: readonly string[]): number {
+  const { items } = draft.account;
+  const causes = uniq(draft.getMatches(freedId).map(({ by }) => by)).flatMap((id) => items.get(id) ?? []);
+  const changes = causes
+    .filter((cause) => cause.nth > voiding.nth && isEnteredAgain(items, cause))
+    .flatMap(({ changed }) => changed.filter(({ debit, credit }) => debit === freedId || credit === freedId));
+  return -sumMinor(changes.filter((change) => change.minor < 0 && versionIds.includes(findOtherSide(change, freedId))));
 }
 
 /**
@@ -79,8 +94,8 @@ function listFreed(items: Items, voiding: Item): Freed[] {
  * Matches a freed amount with the paper. If need be, it is taken from the papers and write-offs that have had it since.
  *
  * `regainCredit` in taken-back.ts does the like for a bill, with other rules. It only moves credits, and leaves them
- * with a member's bill that fell due meanwhile. Here the freed item can have either direction, and only a payment or a
- * paper with a better claim keeps it.
+ * with a member's bill that fell due meanwhile. Here the freed item can have either direction, and only a refund that
+ * was paid meanwhile, or a paper with a better claim, keeps it.
  */
 function regain(draft: Draft, paperId: string, { freedId, minor, voiding, wasBorrowed }: Freed): void {
   const { items } = draft.account;
@@ -91,7 +106,8 @@ function regain(draft: Draft, paperId: string, { freedId, minor, voiding, wasBor
     const settled = draft.item(findOtherSide(match, freedId));
     const isSinceVoiding = (items.get(match.by)?.nth ?? -1) >= voiding.nth;
     const hasBetterClaim = settled.itemId === paperId || (wasBorrowed && isEnteredAgain(items, settled));
-    if (isSinceVoiding && settled.kind !== 'PAYMENT' && !hasBetterClaim) draft.reduce(match, needed - findSpare());
+    const isRefundSince = settled.kind === 'PAYMENT' && settled.nth > voiding.nth;
+    if (isSinceVoiding && !isRefundSince && !hasBetterClaim) draft.reduce(match, needed - findSpare());
   }
   draft.matchPair(paperId, freedId, Math.min(needed, findSpare()));
 }
