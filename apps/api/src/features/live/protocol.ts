@@ -3,7 +3,6 @@
 // with a token, or a program whose token is the secret of its key. A `Watch` is one running subscription.
 import { randomUUID } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
-import { once } from 'es-toolkit';
 import { orThrow } from '@jointly/kernel';
 import { GraphQLError, type ExecutionArgs, type GraphQLSchema } from 'graphql';
 import { makeServer, type Server, type SubscribePayload } from 'graphql-ws';
@@ -22,7 +21,7 @@ import { Documents } from './documents';
 import { closeCodes, type Socket } from './socket';
 import { Subscribers, type Subscriber } from './subscribers';
 import { Turns } from './turns';
-import { Watch, type Read } from './watch';
+import { Watch, type Place, type Read } from './watch';
 
 export interface Connection {
   readonly socket: Socket;
@@ -143,10 +142,8 @@ export class Protocol {
       // An iterator that fails at once ends only this subscription. A thrown error would close the connection.
       return { [Symbol.asyncIterator]: () => ({ next: () => Promise.reject(refusal) }) };
     }
-    const { watches, association } = subscriber;
-    // An app often subscribes to what it has just created, so the first answer can't be as old as the last beat.
-    const catchUp = once(() => this.subscribers.catchUp(association));
-    const read: Read = (cursor) => catchUp().then(() => this.read(subscriber, args, cursor));
+    const { watches } = subscriber;
+    const read: Read = (place) => this.read(subscriber, args, place);
     const onEnd = () => watches.delete(watch);
     const watch: Watch = new Watch(cost, read, this.turns, onEnd);
     watches.add(watch);
@@ -154,10 +151,12 @@ export class Protocol {
   }
 
   /** Computes one answer, and checks the token and the rights again. Returns undefined if no answer is possible now. */
-  private async read(subscriber: Subscriber, args: ExecutionArgs, cursor: string | undefined): ReturnType<Read> {
+  private async read(subscriber: Subscriber, args: ExecutionArgs, { cursor, isFirst }: Place): ReturnType<Read> {
     const { socket, token, association } = subscriber;
     try {
       const holder = await this.verifyToken(token);
+      // An app often subscribes to what it has just created, so the first answer can't be as old as the last beat.
+      if (isFirst) await this.subscribers.catchUp(association);
       const atLeast = this.subscribers.atLeastIn(association);
       return await answerOnce(args, { holder, association, atLeast, correlationId: randomUUID(), live: { cursor } });
     } catch (error) {

@@ -5,10 +5,15 @@ import type { ExecutionResult } from 'graphql';
 import type { Progress } from '../../core/graphql/context';
 import type { Turns } from './turns';
 
+/** Where a subscription stands. Only a feed has a `cursor`. */
+export interface Place {
+  readonly cursor: string | undefined;
+  /** Whether nothing has been sent yet. */
+  readonly isFirst: boolean;
+}
+
 /** Computes the present answer. Only a feed has `progress`. Returns undefined if the server can't answer yet. */
-export type Read = (
-  cursor: string | undefined,
-) => Promise<{ result: ExecutionResult; progress?: Progress } | undefined>;
+export type Read = (place: Place) => Promise<{ result: ExecutionResult; progress?: Progress } | undefined>;
 
 type Next = IteratorResult<ExecutionResult, undefined>;
 
@@ -71,7 +76,8 @@ export class Watch implements AsyncIterableIterator<ExecutionResult, undefined> 
     this.isOutdated = false;
     this.isReading = true;
     try {
-      const answer = await this.read(this.cursor);
+      const { cursor, lastSent } = this;
+      const answer = await this.read({ cursor, isFirst: cursor === undefined && lastSent === undefined });
       if (!answer) this.wantsNextBeat = true;
       else if (answer.progress) this.takePage(answer.result, answer.progress);
       else this.takeValue(answer.result);
