@@ -27,7 +27,7 @@ function begin(): SaleStory {
   return story.contracts();
 }
 
-it('A sale by grade credits exactly what the buyer has paid, whoever delivers and whichever delivery is moved', () => {
+it('A sale by grade credits exactly what the buyer has paid, whoever delivers and whichever delivery is moved', async () => {
   const property = fc.property(fc.array(step, { minLength: 3, maxLength: 7 }), (steps) => {
     const story = begin();
     let paid = 0;
@@ -50,5 +50,5 @@ it('A sale by grade credits exactly what the buyer has paid, whoever delivers an
       expect(0 - sumBy(story.members, (id) => story.owes(id))).toBe(paid);
     }
   });
-  fc.assert(property, { numRuns: isLongRun ? 500 : 30, examples: rareCases.map((steps) => [steps]) });
+  await fc.assert(property, { numRuns: isLongRun ? 500 : 30, examples: rareCases.map((steps) => [steps]) });
 });

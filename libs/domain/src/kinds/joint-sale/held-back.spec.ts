@@ -111,4 +111,11 @@ describe('Member 1 keeps 260 and member 2 is credited 200, although the share of
     const { shared, sellers } = describeInterimProceeds(begin().story.ends().sale, isBeingShared);
     expect([shared, sellers.map(({ earned }) => earned)]).toEqual([460_00, [230_00, 230_00, 0]]);
   });
+
+  it('The buyer’s last 60 count for nobody until they are shared', () => {
+    const story = begin().story.ends();
+    story.pay(exporter, 60_00, { direction: 'IN' });
+    const { sellers } = describeInterimProceeds(story.sale, false);
+    expect(sellers.map(({ earned }) => earned)).toEqual([230_00, 230_00, 0]);
+  });
 });

@@ -4,7 +4,6 @@
 // Ben's. But Ana keeps her credit until the final sharing, so the 130 that she has too much are held back from Ben.
 import { sumBy, uniq } from 'es-toolkit';
 import { allocate, Decimal, money, type EnterpriseId, type Money } from '@jointly/kernel';
-import { getOrThrow } from '../../framework/get-or-throw';
 import { creditedTo, type Sale } from './state';
 
 interface Result {
@@ -31,7 +30,7 @@ function listMembers(sale: Sale, results: ReadonlyMap<EnterpriseId, Result>, lea
     const { advances } = creditedTo(sale, id);
     const grades = uniq((deliveries.get(id) ?? []).map(({ grade }) => grade)).toSorted();
     const excess = due.minor - Math.max(proceeds.minor, advances.minor);
-    return { id, grades, excess, newCredit: due.minor - getOrThrow(leastDues, id) };
+    return { id, grades, excess, newCredit: due.minor - (leastDues.get(id) ?? 0) };
   });
 }
 
@@ -72,17 +71,14 @@ export function holdBackUncovered<R extends Result>(
     const keptAmount = sumBy(alike, ({ excess }) => excess);
     holdBackInGrades(sale, members, keptGrades, keptAmount);
   }
-  return new Map(
-    members.map(({ id, newCredit }) => {
-      const due = money(getOrThrow(leastDues, id) + newCredit, sale.currency);
-      return [id, { ...getOrThrow(results, id), due }];
-    }),
-  );
+  const dues = new Map(members.map(({ id, newCredit }) => [id, (leastDues.get(id) ?? 0) + newCredit]));
+  return new Map([...results].map(([id, result]) => [id, { ...result, due: money(dues.get(id) ?? 0, sale.currency) }]));
 }
 
-/** What the last sharing held back of a member's share, in minor units. */
-export function findHeldBack(sale: Sale, id: EnterpriseId): number {
-  const { share } = creditedTo(sale, id);
-  if (!share || sale.terms.rejectsBorneBy !== 'GRADE') return 0;
-  return Math.max(0, share.proceeds.minor - share.costs.minor - share.due.minor);
+/** What a member would be credited by now if nobody kept more than its share of a grade, in minor units. */
+export function findEvenCredit(sale: Sale, id: EnterpriseId): number {
+  const { share, inAll, advances } = creditedTo(sale, id);
+  if (!share || sale.terms.rejectsBorneBy !== 'GRADE') return inAll.minor;
+  const missing = share.proceeds.minor - share.costs.minor - share.due.minor;
+  return Math.max(inAll.minor + missing, Math.min(advances.minor, inAll.minor));
 }

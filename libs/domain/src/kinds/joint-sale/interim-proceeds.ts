@@ -7,7 +7,7 @@
 // last `share`, and its advances and proceeds so far (`inAll`).
 import { sumBy } from 'es-toolkit';
 import { gatePrice, ifSet, noProceeds, sumAmounts, type AmountAlone, type SaleProceeds } from '@jointly/kernel';
-import { findHeldBack } from './held-back';
+import { findEvenCredit } from './held-back';
 import { taxOfLot } from './invoice';
 import { isJudged, isPaidAsBilled } from './phase';
 import { isGainProven } from './proof';
@@ -41,9 +41,9 @@ export function listGateBaselines(
  * a bill is open again. Money that came after the last sharing does not count yet.
  */
 function findSharedProceeds(sale: Sale, { enterpriseId, proceeds, costs }: Share): number {
-  const { inAll, share } = creditedTo(sale, enterpriseId);
-  const assigned = inAll.minor + findHeldBack(sale, enterpriseId);
-  return Math.min(assigned + costs.minor, Math.max(proceeds.minor, share?.proceeds.minor ?? 0));
+  const { share } = creditedTo(sale, enterpriseId);
+  const credit = findEvenCredit(sale, enterpriseId);
+  return Math.min(credit + costs.minor, Math.max(proceeds.minor, share?.proceeds.minor ?? 0));
 }
 
 function describeSellers(sale: Sale, shares: readonly Share[], findProceeds: (share: Share) => number) {
