@@ -76,6 +76,10 @@ test('A new group sees the results of what it did before it was founded', async 
     }
   });
 
+  await step('the list of members shows an estimate beside a proven saving', async () => {
+    await shows(page, `${home}/members`, /Presser 0[^]*75\.00\s+plus [\d.]+ estimated[^]*Presser 1/);
+  });
+
   await step('a member sees only its own figures', async () => {
     const list = await shows(member, `${home}/benefits`, /75\.00\sETB better off[^]*Flour[^]*Flour[^]*Oil/);
     await member.getByRole('link', { name: 'Oil', exact: true }).click();

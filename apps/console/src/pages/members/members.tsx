@@ -2,7 +2,7 @@
 import { graphql, type ResultRow } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { EmptyState, LinkButton, loadPage, Table, Ticks, type Column, type FileCells } from '../../components';
-import { isOnlyEstimated } from '../../parts/results/estimate';
+import { isOnlyEstimated, noteEstimate } from '../../parts/results/estimate';
 import { loadUsualPeriod } from '../../parts/results/usual-period';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
@@ -231,7 +231,7 @@ const figureColumns = ({ t, format, linkTo }: MemberVisit, period = ''): FigureC
     label: t('people.members.savedIn', { period: period.toLowerCase() }),
     value: ({ savings }) => savings?.saved ?? '–',
     cell: ({ savings }) => (savings ? format.exact(isOnlyEstimated(savings) ? savings.softSaved : savings.saved) : '–'),
-    note: ({ savings }) => savings && isOnlyEstimated(savings) && t('recorded.page.estimated'),
+    note: ({ savings }) => savings && noteEstimate({ t, format }, savings),
   },
   owed: {
     label: t('people.members.owes'),

@@ -4,7 +4,7 @@ import type { TableColumns } from '../../components';
 import { joinWithDots } from '../../texts/join';
 import { isStaff, type MemberVisit } from '../../visit';
 import { unlessZero } from '../money/amounts';
-import { isOnlyEstimated } from '../results/estimate';
+import { isOnlyEstimated, noteEstimate } from '../results/estimate';
 import { nameParty, nameRecordKind, type ListedRecord } from './listed';
 
 const statusTones = {
@@ -49,7 +49,7 @@ export function recordColumns(visit: MemberVisit, records: readonly ListedRecord
     saved: records.some(findSaving) && {
       label: t('saving.saved'),
       value: findSaving,
-      note: ({ total, results }) => total && results && isOnlyEstimated(results) && t('recorded.page.estimated'),
+      note: ({ total, results }) => total && results && noteEstimate(visit, results),
     },
     status: records.some((record) => getStatus(record) !== 'RECORDED') && {
       label: t('common.status'),

@@ -64,6 +64,13 @@ export function describeSaving({ t, format }: Visit, savings: Savings): string {
     : t('results.onlyEstimated', estimate);
 }
 
+/** The note in a table's cell that shows the proven saving, or the estimate if nothing is proven. */
+export function noteEstimate({ t, format }: Pick<Visit, 't' | 'format'>, savings: Savings): string | undefined {
+  if (!hasEstimate(savings)) return undefined;
+  const amount = format.exact(savings.softSaved);
+  return hasProven(savings) ? t('results.plusEstimated', { amount }) : t('recorded.page.estimated');
+}
+
 /** The last columns of a table. Each appears only if a row has such a saving. */
 export function estimatedAndProvenColumns({ t, format }: Visit, rows: readonly Savings[], hasTotals = true) {
   const isAnyProven = rows.some(hasProven);

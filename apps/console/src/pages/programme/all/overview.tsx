@@ -141,6 +141,7 @@ export async function overviewPage(visit: MemberVisit): Promise<PageContent | un
       .filter(({ standing }) => standing === 'BEHIND')
       .map((target) => getTargetName(visit, target))
       .join(' · ');
+  const hasTargets = strategy || [...targetsByCluster.values()].flat().length > 0;
   const behindBadge = <Badge tone="bad">{t('programme.standings.BEHIND')}</Badge>;
   const title = t('programme.all.title');
   const isIncomplete = await hasIncompleteSums(visit);
@@ -194,7 +195,7 @@ export async function overviewPage(visit: MemberVisit): Promise<PageContent | un
           },
         }}
       />
-      <small>{t('programme.runningTotals')}</small>
+      {hasTargets && <small>{t('programme.runningTotals')}</small>}
     </>
   );
   return { title, body };
