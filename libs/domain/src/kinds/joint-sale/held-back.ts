@@ -2,7 +2,7 @@
 //
 // Ana was credited the 260 that the buyer paid for her lot. Once Ben's lot of that grade is sent, half of the 260 are
 // Ben's. But Ana keeps her credit until the final sharing, so the 130 that she has too much are held back from Ben.
-import { sumBy, uniq } from 'es-toolkit';
+import { sortBy, sumBy, uniq } from 'es-toolkit';
 import { allocate, Decimal, money, type EnterpriseId, type Money } from '@jointly/kernel';
 import { creditedTo, type Sale } from './state';
 
@@ -64,9 +64,10 @@ export function holdBackUncovered<R extends Result>(
   leastDues: LeastDues,
 ): ReadonlyMap<EnterpriseId, R> {
   const members = listMembers(sale, results, leastDues);
+  const keepers = members.filter(({ excess }) => excess > 0);
   // Members with one grade come first, since fewer others can cover what they keep.
-  const keepers = members.filter(({ excess }) => excess > 0).toSorted((a, b) => a.grades.length - b.grades.length);
-  for (const alike of Map.groupBy(keepers, ({ grades }) => JSON.stringify(grades)).values()) {
+  const inTurn = sortBy(keepers, [({ grades }) => grades.length]);
+  for (const alike of Map.groupBy(inTurn, ({ grades }) => JSON.stringify(grades)).values()) {
     const keptGrades = new Set(alike.flatMap(({ grades }) => grades));
     const keptAmount = sumBy(alike, ({ excess }) => excess);
     holdBackInGrades(sale, members, keptGrades, keptAmount);
