@@ -76,9 +76,12 @@ export interface Regained {
  * Lists the credit that a bill got back when it was issued again, and has lost since, such as to a bill with a better
  * claim. If the bill is issued a third time, it may not take that credit back.
  */
-export function listRegainedAndLost(bill: Item): Regained[] {
+export function listRegainedAndLost(draft: Draft, bill: Item): Regained[] {
   if (!regainsPayments(bill)) return [];
-  const changes = (bill.lostMatches ?? []).filter(({ by }) => by === bill.itemId);
+  // An outlay that was reversed to correct its day is posted again, so no other bill has got it.
+  const changes = (bill.lostMatches ?? []).filter(
+    ({ by, credit }) => by === bill.itemId && draft.item(credit).left > 0,
+  );
   return Object.entries(groupBy(changes, ({ credit }) => credit))
     .map(([credit, ofCredit]) => ({ credit, nth: bill.nth, minor: -sumMinor(ofCredit) }))
     .filter(({ minor }) => minor > 0);

@@ -215,7 +215,7 @@ export function settleAsBefore(draft: Draft, billId: string, now: Instant): void
   const latestCorrectionsFirst = corrections.toReversed();
   // A bill of 100 was paid and voided. Its replacement regained the payment, and was voided too. Both corrections have
   // undone a match of 100, but the third bill claims only 100. `regained` has such amounts, so that they count once.
-  const regained = listBills(draft.account, draft.item(billId)).flatMap(listRegainedAndLost);
+  const regained = listBills(draft.account, draft.item(billId)).flatMap((bill) => listRegainedAndLost(draft, bill));
   for (const correction of [...latestCorrectionsFirst, ...redatings])
     for (const { credit, minor, by } of listUndoneMatches(draft.account, correction)) {
       const regainedSince = regained.filter((entry) => entry.credit === credit && entry.nth > correction.nth);
