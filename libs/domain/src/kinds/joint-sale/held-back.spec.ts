@@ -94,7 +94,7 @@ describe('Member 1 keeps 260 and member 2 is credited 200, although the share of
     story.judges(lotId, 100);
     story.pay(exporter, 200_00, { direction: 'IN' });
     sharePart(story, lotId, 200);
-    return { story, firstDeliveryId };
+    return { story, firstDeliveryId, secondLotId: lotId };
   }
 
   it('Member 1 keeps nothing if its delivery was really another member’s', () => {
@@ -102,6 +102,12 @@ describe('Member 1 keeps 260 and member 2 is credited 200, although the share of
     story.confirms(story.weighs(3, 100, { corrects: firstDeliveryId }));
     story.shares();
     expect(listCredits(story)).toEqual([0, 230, 230]);
+  });
+
+  it('Member 1 keeps only its new share if less of the part payment is shared', () => {
+    const { story, secondLotId } = begin();
+    sharePart(story, secondLotId, 180);
+    expect(listCredits(story)).toEqual([220, 220, 0]);
   });
 
   it.each([
